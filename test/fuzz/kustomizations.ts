@@ -1,13 +1,7 @@
-// A kustomization that uses every field and every kind of file, by path.
+// A kustomization that uses every simulated field and every kind of file, by path.
 import type { Json } from '#lib/json.ts';
 
 const web = { apiVersion: 'apps/v1', kind: 'Deployment' };
-const plugin = (kind: string, config: Json): Json => ({
-  apiVersion: 'builtin',
-  kind,
-  metadata: { name: 'p' },
-  ...config,
-});
 const replacement = {
   source: { kind: 'Deployment', fieldPath: 'metadata.labels.app', options: { delimiter: '-', index: 0 } },
   targets: [
@@ -43,12 +37,6 @@ export const kustomizationFiles: Readonly<Record<string, Json>> = {
     ],
     patchesStrategicMerge: ['merge.yaml'],
     replacements: [replacement, { path: 'replacement.yaml' }],
-    vars: [{ name: 'WEB', objref: { ...web, name: 'web' }, fieldref: { fieldPath: 'metadata.name' } }],
-    configurations: ['configuration.yaml'],
-    crds: ['crd.yaml'],
-    generators: ['generator.yaml'],
-    transformers: ['labels.yaml', 'patches.yaml', 'image.yaml'],
-    buildMetadata: ['originAnnotations'],
     sortOptions: { order: 'legacy', legacySortOptions: { orderFirst: ['Secret'], orderLast: ['Thing'] } },
   },
   'component/kustomization.yaml': { kind: 'Component', commonAnnotations: { from: 'component' } },
@@ -96,28 +84,4 @@ export const kustomizationFiles: Readonly<Record<string, Json>> = {
     { op: 'copy', from: '/spec/replicas', path: '/spec/minReadySeconds' },
   ],
   'replacement.yaml': [replacement],
-  'configuration.yaml': {
-    nameReference: [{ kind: 'ConfigMap', fieldSpecs: [{ path: 'spec/ref/name', kind: 'Thing' }] }],
-    namePrefix: [{ path: 'spec/note', kind: 'Thing' }],
-    commonLabels: [{ path: 'spec/labels', create: true, kind: 'Thing' }],
-  },
-  'crd.yaml': {
-    'example.com/v1.Thing': {
-      Schema: { properties: { apiVersion: {}, kind: {}, metadata: {}, spec: { $ref: 'example.com/v1.Spec' } } },
-    },
-    'example.com/v1.Spec': {
-      Schema: {
-        properties: {
-          ref: { 'x-kubernetes-object-ref-api-version': 'v1', 'x-kubernetes-object-ref-kind': 'ConfigMap' },
-        },
-      },
-    },
-  },
-  'generator.yaml': plugin('ConfigMapGenerator', { literals: ['a=b'], options: { labels: { a: 'b' } } }),
-  'labels.yaml': plugin('LabelTransformer', {
-    labels: { a: 'b' },
-    fieldSpecs: [{ path: 'metadata/labels', create: true }],
-  }),
-  'patches.yaml': plugin('PatchStrategicMergeTransformer', { paths: ['merge.yaml'] }),
-  'image.yaml': plugin('ImageTagTransformer', { imageTag: { name: 'httpd', newTag: 'latest' } }),
 };

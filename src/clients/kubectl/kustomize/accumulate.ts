@@ -2,56 +2,28 @@
 // transformers.
 import { errorMessage } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
-import { deepCopy, type Json } from '#lib/json.ts';
+import type { Json } from '#lib/json.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { readYamlText } from '../textFiles.ts';
-import { addConfiguration, type TransformerConfig } from './configurations.ts';
-import { addCrdDefinitions } from './crds.ts';
 import { assertMetadata, MalformedYamlError, parseResources } from './documents.ts';
-import type { Kustomization, KustomizeVar } from './fields.ts';
+import type { Kustomization } from './fields.ts';
 import { assertDirectory, findKustomizationFile, loadFile, resolveKustomizePath } from './files.ts';
 import { type GeneratedResource, generateResource } from './generators.ts';
 import { readKustomization } from './kustomization.ts';
-import { originPath, recordTransformer } from './origins.ts';
+import { refuse } from './limits.ts';
 import { applyMergePatch, applyPatch } from './patches.ts';
-import { runGeneratorPlugins, runTransformerPlugins } from './plugins.ts';
 import { cloneRepository, isRepository } from './remote.ts';
 import { applyReplacement } from './replacements.ts';
-import {
-  formatGoResourceId,
-  formatResourceId,
-  idOf,
-  type KustomizeResource,
-  type ResourceOrigin,
-  sameId,
-} from './resource.ts';
-import {
-  addAffix,
-  addAnnotations,
-  addCommonLabels,
-  addLabels,
-  setImage,
-  setNamespace,
-  setReplicas,
-} from './transformers.ts';
-import { addVars } from './vars.ts';
+import { formatGoResourceId, formatResourceId, idOf, type KustomizeResource, sameId } from './resource.ts';
+import { addAffix, addAnnotations, addLabels, setImage, setNamespace, setReplicas } from './transformers.ts';
 
 export interface KustomizeTarget {
   environment: KubectlEnvironment;
   path: string;
   /** The directories that included this one, for cycle detection. */
   from: readonly string[];
-  /** The vars declared so far, here and in the bases. */
-  vars: KustomizeVar[];
-  /** Transformer configurations for additional kinds, loaded here and in the bases. */
-  configurations: TransformerConfig;
-  /**
-   * The path of this directory relative to the build root. Set only if the output must record the origin of each
-   * resource.
-   */
-  origin?: string;
 }
 
 function append(resources: KustomizeResource[], added: readonly KustomizeResource[]): void {
@@ -86,14 +58,9 @@ const isFileUrl = (entry: string): boolean =>
   isHttpUrl(entry) && (!isRepository(entry) || /\.(ya?ml|json)$/.test(entry));
 
 /** Adds the resources of a file or URL. */
-function accumulateFile(
-  { environment, path, origin }: KustomizeTarget,
-  entry: string,
-  resources: KustomizeResource[],
-): void {
+function accumulateFile({ environment, path }: KustomizeTarget, entry: string, resources: KustomizeResource[]): void {
   const text = (): string => (isFileUrl(entry) ? download(environment, entry) : loadFile(environment, path, entry));
   const found = withErrorPrefix(`accumulating resources from '${entry}': `, () => parseResources(text(), entry));
-  if (origin !== undefined) for (const resource of found) resource.origin = { path: originPath(origin, entry) };
   withErrorPrefix(`merging resources from '${entry}': `, () => append(resources, found));
 }
 
@@ -102,8 +69,7 @@ function createChildTarget(target: KustomizeTarget, entry: string, at: string): 
   assertDirectory(target.environment, at);
   const seen = [...target.from, target.path].find((known) => known === at || known.startsWith(`${at}/`));
   if (seen) throw new CommandError(`cycle detected: candidate root '${at}' contains visited root '${seen}'`);
-  const originField = target.origin === undefined ? {} : { origin: originPath(target.origin, entry) };
-  return { ...target, path: at, from: [...target.from, target.path], ...originField };
+  return { ...target, path: at, from: [...target.from, target.path] };
 }
 
 function addEntry(target: KustomizeTarget, entry: string, resources: KustomizeResource[]): void {
@@ -184,29 +150,11 @@ function absorb(resources: KustomizeResource[], { resource, behavior }: Generate
   resources[index] = { ...old, object: merged, needsHash: Boolean(old.needsHash && resource.needsHash) };
 }
 
-/**
- * Loads the configurations, CRDs and OpenAPI file. The OpenAPI file only has to exist, because type information is
- * built in.
- */
-function readFiles(
-  { environment, path, configurations: known }: KustomizeTarget,
-  { crds = [], openapi, configurations = [] }: Kustomization,
-): void {
-  for (const file of configurations) addConfiguration(known, loadFile(environment, path, file));
-  for (const file of crds)
-    withErrorPrefix(`loading CRDs [${crds.join(' ')}]: `, () =>
-      addCrdDefinitions(known, loadFile(environment, path, file), file),
-    );
+/** The OpenAPI file only has to exist, because type information is built in. */
+function checkOpenApi({ environment, path }: KustomizeTarget, { openapi }: Kustomization): void {
   if (openapi?.path) loadFile(environment, path, openapi.path);
-  if (openapi?.version) throw new CommandError('the specified OpenAPI version is not built in');
-}
-
-/** Returns the origin of a built-in kustomize plugin that is configured by a field of this kustomization. */
-function builtinPluginOrigin({ environment, path, origin = '' }: KustomizeTarget, kind: string): ResourceOrigin {
-  return {
-    configuredIn: originPath(origin, findKustomizationFile(environment, path)),
-    configuredBy: { apiVersion: 'builtin', kind },
-  };
+  if (openapi?.version && openapi.version !== 'v1.21.2')
+    throw new CommandError('the specified OpenAPI version is not built in');
 }
 
 function runGenerators(target: KustomizeTarget, kustomization: Kustomization, resources: KustomizeResource[]): void {
@@ -220,78 +168,52 @@ function runGenerators(target: KustomizeTarget, kustomization: Kustomization, re
     ['configMapGenerator', 'ConfigMap'],
     ['secretGenerator', 'Secret'],
   ] as const) {
-    for (const args of kustomization[field] ?? []) {
-      const generatorOutput = generateResource(environment, path, kind, args, kustomization.generatorOptions);
-      if (target.origin !== undefined)
-        generatorOutput.resource.origin = builtinPluginOrigin(target, `${kind}Generator`);
-      absorb(resources, generatorOutput);
-    }
+    for (const args of kustomization[field] ?? [])
+      absorb(resources, generateResource(environment, path, kind, args, kustomization.generatorOptions));
   }
-  for (const generated of runGeneratorPlugins(target, kustomization.generators ?? [])) absorb(resources, generated);
 }
 
 const convertLegacyHelmCharts = ({ helmChartInflationGenerator = [] }: Kustomization): object[] =>
   helmChartInflationGenerator.map(({ chartName, ...chart }) => ({ name: chartName, ...chart }));
 
-interface TransformerStep {
-  plugin: string;
-  run(): void;
-}
-
-const stepsFor = <Entry>(
-  plugin: string,
-  entries: readonly Entry[],
-  change: (entry: Entry) => void,
-): TransformerStep[] => entries.map((entry) => ({ plugin, run: () => change(entry) }));
-
-/**
- * Lists the transformations configured by a kustomization's fields. They run in this order, regardless of their order
- * in the file.
- */
-function listTransformerSteps(
-  { environment, path, configurations: known }: KustomizeTarget,
+/** Runs the transformations that a kustomization's fields configure. Their order in the file does not matter. */
+function runTransformers(
+  { environment, path }: KustomizeTarget,
   k: Kustomization,
   resources: KustomizeResource[],
-): TransformerStep[] {
-  const one = <T>(value: T | undefined): T[] => (value ? [value] : []);
-  const hasLabels = (k.labels ?? []).length > 0 || Object.keys(k.commonLabels ?? {}).length > 0;
-  return [
-    ...stepsFor('PatchStrategicMerge', k.patchesStrategicMerge?.length ? [k.patchesStrategicMerge] : [], (all) =>
-      all.forEach((entry) => applyMergePatch(environment, path, resources, entry)),
-    ),
-    ...stepsFor('Patch', k.patches ?? [], (entry) => applyPatch(environment, path, resources, entry)),
-    ...stepsFor('Namespace', one(k.namespace), (namespace) => setNamespace(resources, namespace)),
-    ...stepsFor('Prefix', one(k.namePrefix), (prefix) => addAffix(resources, prefix, 'prefix', known.namePrefix)),
-    ...stepsFor('Suffix', one(k.nameSuffix), (suffix) => addAffix(resources, suffix, 'suffix', known.nameSuffix)),
-    ...stepsFor('Label', k.labels ?? [], (entry) => addLabels(resources, entry, known.commonLabels)),
-    ...stepsFor('Label', hasLabels ? [k.commonLabels ?? {}] : [], (pairs) =>
-      addCommonLabels(resources, pairs, known.commonLabels),
-    ),
-    ...stepsFor('Annotations', one(k.commonAnnotations), (pairs) =>
-      addAnnotations(resources, pairs, known.commonAnnotations),
-    ),
-    ...stepsFor('PatchJson6902', k.patchesJson6902 ?? [], (entry) =>
-      applyPatch(environment, path, resources, entry, 'PatchJson6902Transformer'),
-    ),
-    ...stepsFor('ReplicaCount', k.replicas ?? [], (entry) => setReplicas(resources, entry, known.replicas)),
-    ...stepsFor('ImageTag', k.images ?? [], (entry) => setImage(resources, entry, known.images)),
-    ...stepsFor('Replacement', k.replacements?.length ? [k.replacements] : [], (all) =>
-      all.forEach((entry) => applyReplacement(environment, path, resources, entry)),
-    ),
-  ];
+): void {
+  const run = <Entry>(entries: readonly Entry[] | undefined, change: (entry: Entry) => void): void => {
+    for (const entry of entries ?? []) {
+      change(entry);
+      // A patch or a replacement can remove what the next step needs.
+      for (const { object } of resources) assertMetadata(object);
+    }
+  };
+
+  run(k.patchesStrategicMerge, (entry) => applyMergePatch(environment, path, resources, entry));
+  run(k.patches, (entry) => applyPatch(environment, path, resources, entry));
+  if (k.namespace) setNamespace(resources, k.namespace);
+  if (k.namePrefix) addAffix(resources, k.namePrefix, 'prefix');
+  if (k.nameSuffix) addAffix(resources, k.nameSuffix, 'suffix');
+  run(k.labels, (entry) => addLabels(resources, entry));
+  addLabels(resources, { pairs: k.commonLabels ?? {}, includeSelectors: true });
+  if (k.commonAnnotations) addAnnotations(resources, k.commonAnnotations);
+  run(k.patchesJson6902, (entry) => applyPatch(environment, path, resources, entry, 'PatchJson6902Transformer'));
+  run(k.replicas, (entry) => setReplicas(resources, entry));
+  run(k.images, (entry) => setImage(resources, entry));
+  run(k.replacements, (entry) => applyReplacement(environment, path, resources, entry));
 }
 
-function runTransformers(target: KustomizeTarget, k: Kustomization, resources: KustomizeResource[]): void {
-  for (const { plugin, run } of listTransformerSteps(target, k, resources)) {
-    run();
-    // A patch or a replacement can remove what the next step needs.
-    for (const { object } of resources) assertMetadata(object);
-    if (target.origin !== undefined) recordTransformer(resources, builtinPluginOrigin(target, `${plugin}Transformer`));
-  }
-  runTransformerPlugins(target, k.transformers ?? [], resources);
-  // Validators are transformers that may fail but must not change anything, so they run on a copy.
-  runTransformerPlugins(target, k.validators ?? [], deepCopy(resources));
-}
+/** The fields that are not simulated, with what to use instead. */
+const unsimulatedFields = [
+  ['vars', 'Use replacements.'],
+  ['transformers', 'Use fields such as patches, labels and namePrefix.'],
+  ['generators', 'Use configMapGenerator or secretGenerator.'],
+  ['validators', ''],
+  ['configurations', 'Use patches or replacements.'],
+  ['crds', 'Use patches or replacements.'],
+  ['buildMetadata', ''],
+] as const;
 
 /** Reads the kustomization of a directory and prints its deprecation warnings. */
 export function loadKustomization({ environment, path }: KustomizeTarget): Kustomization {
@@ -300,6 +222,8 @@ export function loadKustomization({ environment, path }: KustomizeTarget): Kusto
     path,
   );
   for (const warning of warnings) environment.stderr(`${warning}\n`);
+  for (const [field, alternative] of unsimulatedFields)
+    if (kustomization[field]?.length) refuse(environment, `the kustomization field ${field}`, alternative);
   return kustomization;
 }
 
@@ -312,13 +236,12 @@ export function accumulate(
   withPrefixOnAllErrors('accumulating resources: ', () => {
     for (const entry of kustomization.resources ?? []) addEntry(target, entry, resources);
   });
-  readFiles(target, kustomization);
+  checkOpenApi(target, kustomization);
   runGenerators(target, kustomization, resources);
   withPrefixOnAllErrors('accumulating components: ', () => {
     for (const entry of kustomization.components ?? []) addComponent(target, entry, resources);
   });
   runTransformers(target, kustomization, resources);
-  addVars(target.vars, kustomization.vars ?? [], resources);
 }
 
 function withPrefixOnAllErrors(prefix: string, run: () => void): void {

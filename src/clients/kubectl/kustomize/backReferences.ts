@@ -1,6 +1,5 @@
 // Updates the references to objects that kustomize has renamed.
 import { deepEqual, isObject, type Json } from '#lib/json.ts';
-import { hasAtLeast } from '#lib/tuples.ts';
 import { CommandError } from '../errors.ts';
 import { changeAt, splitFieldPath } from './fieldSpecs.ts';
 import { type NameReference, nameReferences } from './nameReferences.ts';
@@ -22,6 +21,8 @@ const subjectNamespaces = (resource: KustomizeResource): string[] =>
       )
     : [];
 
+const hasBlankNamespace = ({ kind, namespace }: Json): boolean => kind === 'ServiceAccount' && namespace === null;
+
 function canReference(referrer: KustomizeResource, candidate: KustomizeResource): boolean {
   const from = idOf(referrer);
   const to = idOf(candidate);
@@ -34,9 +35,26 @@ function canReference(referrer: KustomizeResource, candidate: KustomizeResource)
   return subjectNamespaces(referrer).includes(originalId(candidate).namespace || to.namespace);
 }
 
-/** Candidates from the referrer's base are preferred. They are recognized by having the same prefixes and suffixes. */
-const sameAffixes = (a: KustomizeResource, b: KustomizeResource): boolean =>
-  deepEqual(a.prefixes, b.prefixes) && deepEqual(a.suffixes, b.suffixes);
+/** Whether one list of affixes ends with the other. An empty one matches any list only with `allowsEmpty`. */
+function endsAlike(a: readonly string[], b: readonly string[], allowsEmpty: boolean): boolean {
+  const length = Math.min(a.length, b.length);
+  return length === 0 ? allowsEmpty || a.length === b.length : deepEqual(a.slice(-length), b.slice(-length));
+}
+
+/** Keeps the candidates from the referrer's base, which have its prefixes and suffixes. */
+function selectSameBase(candidates: KustomizeResource[], referrer: KustomizeResource): KustomizeResource[] {
+  return [true, false].reduce(
+    (found, allowsEmpty) =>
+      found.length < 2
+        ? found
+        : found.filter(
+            ({ prefixes, suffixes }) =>
+              endsAlike(prefixes, referrer.prefixes, allowsEmpty) &&
+              endsAlike(suffixes, referrer.suffixes, allowsEmpty),
+          ),
+    candidates,
+  );
+}
 
 function selectReferent(
   reference: NameReference,
@@ -56,13 +74,14 @@ function selectReferent(
   });
   if (found.length > 1 && referrer.object.roleRef && reference.path === 'roleRef/name')
     found = found.filter((c) => c.object.kind === referrer.object.roleRef.kind);
-  if (found.length > 1) {
-    const sameBase = found.filter((candidate) => sameAffixes(candidate, referrer));
-    if (sameBase.length > 0) found = sameBase;
-  }
-  if (hasAtLeast(found, 2) && !found.every((candidate) => idOf(candidate).name === idOf(found[0]).name)) {
+  found = selectSameBase(found, referrer);
+
+  // A subject also gets the namespace of its referent.
+  const keys = found.map(idOf).map((id) => (reference.path === 'subjects' ? `${id.namespace}/${id.name}` : id.name));
+  if (new Set(keys).size > 1) {
+    const owner = formatResourceId(idOf(referrer));
     throw new CommandError(
-      `multiple matches for ${formatResourceId({ ...idOf(found[0]), name })}:\n  ${found.map((c) => formatResourceId(idOf(c))).join('\n  ')}`,
+      `updating name reference in '${reference.path}' field of '${owner}': considering field '${reference.path}' of object ${owner}: found multiple possible referrals: ${found.map((each) => formatResourceId(idOf(each))).join(', ')}`,
     );
   }
   return found[0];
@@ -90,12 +109,14 @@ function updateReference(
 
 /** Whether a reference rule applies to an object. A roleRef matches only the target kind that it names. */
 const appliesTo = (reference: NameReference, { object }: KustomizeResource): boolean =>
-  (reference.kind === '' || reference.kind === object.kind) &&
+  reference.kind === object.kind &&
   (reference.path !== 'roleRef/name' || object.roleRef?.kind === reference.target.kind);
 
-export function fixBackReferences(resources: readonly KustomizeResource[], more: readonly NameReference[] = []): void {
+export function fixBackReferences(resources: readonly KustomizeResource[]): void {
   for (const referrer of resources) {
-    for (const reference of [...nameReferences, ...more]) {
+    if (referrer.object.kind === 'RoleBinding' && listSubjects(referrer).some(hasBlankNamespace))
+      throw new CommandError(`Invalid Input: namespace is blank for resource "${formatResourceId(idOf(referrer))}"`);
+    for (const reference of nameReferences) {
       if (appliesTo(reference, referrer))
         changeAt(referrer.object, splitFieldPath(reference.path), false, (value) =>
           updateReference(reference, referrer, resources, value),

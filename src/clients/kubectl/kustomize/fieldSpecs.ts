@@ -11,7 +11,7 @@ export const splitFieldPath = (path: string): string[] =>
     .map((part) => part.replaceAll('\\/', '/'))
     .filter(Boolean);
 
-export function fieldSpecApplies(spec: FieldSpec, resource: KustomizeResource): boolean {
+function fieldSpecApplies(spec: FieldSpec, resource: KustomizeResource): boolean {
   const { group, version, kind } = idOf(resource);
   return (
     (!spec.kind || spec.kind === kind) &&

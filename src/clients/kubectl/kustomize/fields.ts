@@ -17,7 +17,7 @@ const stringFields = <Name extends string>(...names: Name[]): Record<Name, Shape
 const strings = list(string);
 const labels = map(string);
 
-export const gvk = struct('resid.Gvk', stringFields('group', 'version', 'kind'));
+const gvk = struct('resid.Gvk', stringFields('group', 'version', 'kind'));
 const id = struct('resid.ResId', stringFields('name', 'namespace'), gvk);
 const selector = struct('types.Selector', stringFields('annotationSelector', 'labelSelector'), id);
 const generatorOptions = struct('types.GeneratorOptions', {
@@ -27,17 +27,17 @@ const generatorOptions = struct('types.GeneratorOptions', {
   immutable: bool,
 });
 const sources = struct('types.KvPairSources', { literals: strings, files: strings, envs: strings, env: string });
-export const generator = struct(
+const generator = struct(
   'types.GeneratorArgs',
   { ...stringFields('namespace', 'name', 'behavior'), options: generatorOptions },
   sources,
 );
-export const patch = struct('types.Patch', {
+const patch = struct('types.Patch', {
   ...stringFields('path', 'patch'),
   target: selector,
   options: struct('types.PatchArgs', { allowNameChange: bool, allowKindChange: bool }),
 });
-export const fieldSpec = struct('types.FieldSpec', { path: string, create: bool }, gvk);
+const fieldSpec = struct('types.FieldSpec', { path: string, create: bool }, gvk);
 const fieldOptions = struct('types.FieldOptions', {
   ...stringFields('delimiter', 'encoding'),
   index: integer('int'),
@@ -54,19 +54,14 @@ export const replacement = struct('types.Replacement', {
   sourceValue: string,
   targets: list(targetSelector),
 });
-export const image = struct('types.Image', stringFields('name', 'newName', 'tagSuffix', 'newTag', 'digest'));
-export const replacementField = struct('types.ReplacementField', { path: string }, replacement);
-export const replica = struct('types.Replica', { name: string, count: integer('int64') });
+const image = struct('types.Image', stringFields('name', 'newName', 'tagSuffix', 'newTag', 'digest'));
+const replacementField = struct('types.ReplacementField', { path: string }, replacement);
+const replica = struct('types.Replica', { name: string, count: integer('int64') });
 const label = struct('types.Label', {
   pairs: labels,
   includeSelectors: bool,
   includeTemplates: bool,
   fields: list(fieldSpec),
-});
-const variable = struct('types.Var', {
-  name: string,
-  objref: struct('types.Target', stringFields('apiVersion', 'name', 'namespace'), gvk),
-  fieldref: struct('types.FieldSelector', stringFields('fieldPath')),
 });
 
 const helmChart = struct('types.HelmChart', {
@@ -122,7 +117,7 @@ export const kustomization = struct('types.Kustomization', {
   imageTags: list(image),
   replacements: list(replacementField),
   replicas: list(replica),
-  vars: list(variable),
+  vars: list(anything),
   sortOptions: struct('types.SortOptions', {
     order: namedString('types.SortOrder'),
     legacySortOptions: struct('types.LegacySortOptions', { orderFirst: strings, orderLast: strings }),
@@ -151,7 +146,6 @@ export type FieldSpec = Decoded<typeof fieldSpec>;
 export type GeneratorArgs = Decoded<typeof generator>;
 export type GeneratorOptions = Decoded<typeof generatorOptions>;
 export type Image = Decoded<typeof image>;
-export type KustomizeVar = Decoded<typeof variable>;
 export type Label = Decoded<typeof label>;
 export type Patch = Decoded<typeof patch>;
 export type Replacement = Decoded<typeof replacement>;

@@ -16,7 +16,7 @@ export interface KustomizeEnvironment extends KubectlEnvironment {
 
 type FileType = 'file' | 'directory' | undefined;
 
-export function fileTypeOf({ files }: KubectlEnvironment, path: string): FileType {
+function fileTypeOf({ files }: KubectlEnvironment, path: string): FileType {
   return tryOr(() => (files.stat(path).directory ? 'directory' : 'file'), undefined);
 }
 

@@ -3,19 +3,14 @@
 import { CommandError } from '../errors.ts';
 import { toSlashes } from '../kubeconfig/paths.ts';
 import { configMapHash, secretHash } from '../verbs/create/hash.ts';
-import { kustomizeVersion } from '../verbs/version.ts';
 import { accumulate, type KustomizeTarget, loadKustomization } from './accumulate.ts';
 import { fixBackReferences } from './backReferences.ts';
-import { emptyTransformerConfig } from './configurations.ts';
 import { printResource } from './documents.ts';
 import type { Kustomization } from './fields.ts';
 import { assertDirectory, type KustomizeEnvironment, resolveKustomizePath } from './files.ts';
 import { sortInLegacyOrder } from './order.ts';
-import { annotateOrigins } from './origins.ts';
 import { cloneRepository, isRepository } from './remote.ts';
 import { type KustomizeResource, storePreviousId } from './resource.ts';
-import { addLabels } from './transformers.ts';
-import { replaceVars } from './vars.ts';
 
 /** Appends a content hash to the names of generated objects, so that changed content yields a new object. */
 function addHashes(resources: readonly KustomizeResource[]): void {
@@ -52,19 +47,12 @@ export function buildKustomization(environment: KustomizeEnvironment, pathArgume
   const path = resolveKustomizePath(environment.cwd, directory);
   assertDirectory(environment, path, directory);
 
-  const root: KustomizeTarget = { environment, path, from: [], vars: [], configurations: emptyTransformerConfig() };
+  const root: KustomizeTarget = { environment, path, from: [] };
   const kustomization = loadKustomization(root);
-  const buildMetadata: readonly string[] = kustomization.buildMetadata ?? [];
-  const dir = buildMetadata.length > 0 ? { ...root, origin: '' } : root;
   const resources: KustomizeResource[] = [];
-  accumulate(dir, kustomization, resources);
+  accumulate(root, kustomization, resources);
   addHashes(resources);
-  fixBackReferences(resources, dir.configurations.nameReferences);
-  replaceVars(environment, resources, dir.vars, dir.configurations.varReference);
+  fixBackReferences(resources);
 
-  const built = sortResources(resources, kustomization);
-  if (buildMetadata.includes('managedByLabel'))
-    addLabels(built, { pairs: { 'app.kubernetes.io/managed-by': `kustomize-${kustomizeVersion}` } });
-  annotateOrigins(built, buildMetadata);
-  return built.map(printResource).join('---\n');
+  return sortResources(resources, kustomization).map(printResource).join('---\n');
 }

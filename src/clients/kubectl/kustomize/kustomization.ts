@@ -6,13 +6,12 @@ import { CommandError } from '../errors.ts';
 import { type Kustomization, kustomization as kustomizationShape } from './fields.ts';
 
 const editFix = "Run 'kustomize edit fix' to update your Kustomization automatically.";
-const deprecated: readonly [field: keyof Kustomization, instead: string, note?: string][] = [
+const deprecated: readonly [field: keyof Kustomization, instead: string][] = [
   ['bases', 'resources'],
   ['imageTags', 'images'],
   ['commonLabels', 'labels'],
   ['patchesJson6902', 'patches'],
   ['patchesStrategicMerge', 'patches'],
-  ['vars', 'replacements', '[EXPERIMENTAL] '],
 ];
 
 const notContent = new Set(['apiVersion', 'kind', 'metadata']);
@@ -31,10 +30,7 @@ export function readKustomization(
 
   const warnings = deprecated
     .filter(([field]) => kustomization[field] !== undefined)
-    .map(
-      ([field, instead, note = '']) =>
-        `# Warning: '${field}' is deprecated. Please use '${instead}' instead. ${note}${editFix}`,
-    );
+    .map(([field, instead]) => `# Warning: '${field}' is deprecated. Please use '${instead}' instead. ${editFix}`);
   const { kind = 'Kustomization', apiVersion } = kustomization;
   const errors: string[] = [];
   if (kind !== 'Kustomization' && kind !== 'Component') errors.push('kind should be Kustomization or Component');

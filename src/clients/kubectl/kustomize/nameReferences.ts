@@ -16,7 +16,7 @@ const podSpecs: Readonly<Record<string, string>> = {
 export interface NameReference {
   /** The referenced kind. */
   target: { kind: string; group?: string };
-  /** The referring kind ('' matches any). `path` is its field that holds the name. */
+  /** The referring kind. `path` is its field that holds the name. */
   kind: string;
   path: string;
 }
@@ -124,5 +124,6 @@ export const nameReferences: readonly NameReference[] = [
     ['priorityClassName'],
     ['PodTemplate', 'ReplicaSet'],
   ),
+  ...referencesTo({ kind: 'ValidatingAdmissionPolicy' }, [['ValidatingAdmissionPolicyBinding', 'spec/policyName']]),
   ...referencesTo({ kind: 'IngressClass', group: 'networking.k8s.io' }, [['Ingress', 'spec/ingressClassName']]),
 ];

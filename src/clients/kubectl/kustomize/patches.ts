@@ -62,7 +62,7 @@ function parse(text: string): ParsedPatch {
       .filter((d) => d !== null);
     if (documents.length === 1 && Array.isArray(documents[0]))
       return documents[0].every(isObject) ? { operations: documents[0] } : undefined;
-    return documents.length > 0 && documents.every(isResource) ? { merges: documents } : undefined;
+    return documents.every(isResource) ? { merges: documents } : undefined;
   } catch {
     return undefined;
   }
@@ -161,6 +161,7 @@ export function applyPatch(
   const selector = entry.target;
   const targets = selector && resources.filter((resource) => matchesResourceSelector(selector, resource));
   const report = createReporter(environment, directory, resources, { path: entry.path || undefined, text, selector });
+  if ('merges' in parsed && parsed.merges.length === 0) return;
   if (targets?.length === 0) report('operations' in parsed ? parsed.operations : parsed.merges[0], undefined);
 
   if ('operations' in parsed) {
@@ -204,6 +205,12 @@ export function applyMergePatch(
       'PatchStrategicMergeTransformer',
       { paths: [entry] },
       `unable to parse SM patch from [${entry}]`,
+    );
+  if (parsed.merges.length === 0)
+    throw pluginConfigError(
+      'PatchStrategicMergeTransformer',
+      { paths: [entry] },
+      `patch appears to be empty; files=[${entry}], Patch=`,
     );
 
   const source = { path: inline ? undefined : entry, text, selector: undefined };

@@ -13,13 +13,6 @@ export interface ResourceId {
   namespace: string;
 }
 
-/** The file that an object was read from, or the plugin that generated or modified it. */
-export interface ResourceOrigin {
-  path?: string;
-  configuredIn?: string;
-  configuredBy?: { apiVersion: string; kind: string; name?: string; namespace?: string };
-}
-
 export interface KustomizeResource {
   object: Json;
   /** The IDs the object had before it was renamed, oldest first. */
@@ -30,11 +23,6 @@ export interface KustomizeResource {
   needsHash?: boolean;
   /** The errors about repeated keys in its file. */
   keyErrors?: readonly string[];
-  /** The object's origin. Like `transformations`, set only if the build tracks origins. */
-  origin?: ResourceOrigin;
-  transformations?: readonly ResourceOrigin[];
-  /** The names of the vars that take their value from this object. */
-  vars?: readonly string[];
 }
 
 export const newResource = (object: Json): KustomizeResource => ({
@@ -67,20 +55,24 @@ export const originalId = (resource: KustomizeResource): ResourceId => resource.
 /** Records the current ID. Call before renaming the resource. */
 export const storePreviousId = (resource: KustomizeResource): number => resource.previous.push(idOf(resource));
 
-const clusterKinds = new Set(['CustomResourceDefinition']);
+/** Kustomize has the schema of Kubernetes v1.21, and takes any later kind for a namespaced one. */
+const laterKinds =
+  /^((Validating|Mutating)AdmissionPolicy(Binding)?|ClusterTrustBundle|DeviceClass|IPAddress|ResourceSlice|ServiceCIDR|VolumeAttributesClass)$/;
 
 export const isClusterScoped = ({ group, version, kind }: Pick<ResourceId, 'group' | 'version' | 'kind'>): boolean =>
-  clusterKinds.has(kind) || findBuiltInByKind({ group, version, kind })?.namespaced === false;
+  kind === 'CustomResourceDefinition' ||
+  (!laterKinds.test(kind) &&
+    findBuiltInByKind({ group, version: version === 'v1beta1' ? 'v1' : version, kind })?.namespaced === false);
 
-export const sameKind = (a: ResourceId, b: ResourceId): boolean =>
+const sameKind = (a: ResourceId, b: ResourceId): boolean =>
   a.group === b.group && a.version === b.version && a.kind === b.kind;
 export const effectiveNamespace = (namespace: string): string => namespace || 'default';
-export const sameNamespace = (a: ResourceId, b: ResourceId): boolean =>
+const sameNamespace = (a: ResourceId, b: ResourceId): boolean =>
   isClusterScoped(a) || effectiveNamespace(a.namespace) === effectiveNamespace(b.namespace);
 export const sameId = (a: ResourceId, b: ResourceId): boolean =>
   sameKind(a, b) && a.name === b.name && sameNamespace(a, b);
 
-export const formatGvk = ({ group, version, kind }: Pick<ResourceId, 'group' | 'version' | 'kind'>): string =>
+const formatGvk = ({ group, version, kind }: Pick<ResourceId, 'group' | 'version' | 'kind'>): string =>
   `${kind || '[noKind]'}.${version || '[noVer]'}.${group || '[noGrp]'}`;
 
 /** `Deployment.v1.apps/web.[noNs]` */

@@ -8,7 +8,6 @@ import {
   changeFields,
   commonAnnotations,
   commonLabels,
-  fieldSpecApplies,
   metadataLabels,
   replicaKinds,
   templateLabels,
@@ -25,24 +24,20 @@ import {
 } from './resource.ts';
 
 const bindings = new Set(['RoleBinding', 'ClusterRoleBinding']);
-const webhooks = new Set(['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration']);
 
 function moveTo(resource: KustomizeResource, namespace: string): void {
   const { object } = resource;
   const id = idOf(resource);
   const put = (): string => namespace;
-  if (id.kind === 'Namespace' && id.group === '') {
-    storePreviousId(resource);
-    object.metadata.name = namespace;
-  } else if (!isClusterScoped(id)) {
-    storePreviousId(resource);
-    object.metadata = { ...object.metadata, namespace };
-  }
+  storePreviousId(resource);
+  if (id.kind === 'Namespace' && id.group === '') object.metadata.name = namespace;
+  else if (!isClusterScoped(id)) object.metadata = { ...object.metadata, namespace };
   if (bindings.has(id.kind))
     for (const subject of listSubjects(resource))
       if (subject.kind === 'ServiceAccount' && subject.name === 'default') subject.namespace = namespace;
   if (id.kind === 'APIService') changeAt(object, ['spec', 'service', 'namespace'], false, put);
-  if (webhooks.has(id.kind)) changeAt(object, ['webhooks', 'clientConfig', 'service', 'namespace'], false, put);
+  if (id.kind === 'CustomResourceDefinition')
+    changeAt(object, ['spec', 'conversion', 'webhook', 'clientConfig', 'service', 'namespace'], false, put);
 }
 
 export function setNamespace(resources: readonly KustomizeResource[], namespace: string): void {
@@ -82,12 +77,7 @@ function withHistory({ object, previous }: KustomizeResource): Json {
 
 const keepName = new Set(['CustomResourceDefinition', 'APIService', 'Namespace']);
 
-export function addAffix(
-  resources: readonly KustomizeResource[],
-  affix: string,
-  side: 'prefix' | 'suffix',
-  extraSpecs: readonly FieldSpec[] = [],
-): void {
+export function addAffix(resources: readonly KustomizeResource[], affix: string, side: 'prefix' | 'suffix'): void {
   const renamed = (name: Json): string =>
     side === 'prefix' ? `${affix}${scalarText(name)}` : `${scalarText(name)}${affix}`;
   for (const resource of resources) {
@@ -96,7 +86,6 @@ export function addAffix(
     storePreviousId(resource);
     resource[side === 'prefix' ? 'prefixes' : 'suffixes'].push(affix);
     metadata.name = renamed(metadata.name);
-    changeFields(resource, extraSpecs, renamed);
   }
 }
 
@@ -107,51 +96,32 @@ const add =
 export function addLabels(
   resources: readonly KustomizeResource[],
   { pairs, includeSelectors, includeTemplates, fields = [] }: Label,
-  extraSpecs: readonly FieldSpec[] = [],
 ): void {
   if (Object.keys(pairs ?? {}).length === 0) return;
   const own: FieldSpec[] = includeSelectors
-    ? [...commonLabels, ...extraSpecs]
+    ? [...commonLabels]
     : includeTemplates
       ? [...metadataLabels, ...templateLabels]
       : [...metadataLabels];
   for (const resource of resources) changeFields(resource, [...fields, ...own], add(pairs));
 }
 
-export const addCommonLabels = (
-  resources: readonly KustomizeResource[],
-  pairs: Label['pairs'],
-  extraSpecs: readonly FieldSpec[] = [],
-): void => addLabels(resources, { pairs, includeSelectors: true }, extraSpecs);
-
-export function addAnnotations(
-  resources: readonly KustomizeResource[],
-  pairs: Label['pairs'],
-  extraSpecs: readonly FieldSpec[] = [],
-): void {
-  for (const resource of resources) changeFields(resource, [...commonAnnotations, ...extraSpecs], add(pairs));
+export function addAnnotations(resources: readonly KustomizeResource[], pairs: Label['pairs']): void {
+  for (const resource of resources) changeFields(resource, commonAnnotations, add(pairs));
 }
 
-export function setReplicas(
-  resources: readonly KustomizeResource[],
-  { name = '', count }: Replica,
-  extraSpecs: readonly FieldSpec[] = [],
-): void {
-  const scaled = (resource: KustomizeResource): boolean =>
-    replicaKinds.includes(resource.object.kind) || extraSpecs.some((spec) => fieldSpecApplies(spec, resource));
+export function setReplicas(resources: readonly KustomizeResource[], { name = '', count }: Replica): void {
   const found = resources.filter(
-    (resource) => scaled(resource) && [idOf(resource), ...resource.previous].some((id) => id.name === name),
+    (resource) =>
+      replicaKinds.includes(resource.object.kind) &&
+      [idOf(resource), ...resource.previous].some((id) => id.name === name),
   );
   if (found.length === 0) {
     throw new CommandError(
       `resource with name ${name} does not match a config with the following GVK [${replicaKinds.map((kind) => `${kind}.[noVer].[noGrp]`).join(' ')}]`,
     );
   }
-  for (const resource of found) {
-    if (replicaKinds.includes(resource.object.kind))
-      changeAt(resource.object, ['spec', 'replicas'], true, () => count ?? 0);
-    changeFields(resource, extraSpecs, () => count ?? 0);
-  }
+  for (const { object } of found) changeAt(object, ['spec', 'replicas'], true, () => count ?? 0);
 }
 
 interface ImageName {
@@ -201,13 +171,6 @@ function changeImages(value: Json, change: Image): void {
   }
 }
 
-export function setImage(
-  resources: readonly KustomizeResource[],
-  image: Image,
-  extraSpecs: readonly FieldSpec[] = [],
-): void {
-  for (const resource of resources) {
-    if (resource.object.kind !== 'CustomResourceDefinition') changeImages(resource.object, image);
-    changeFields(resource, extraSpecs, (found) => renameImage(found, image));
-  }
+export function setImage(resources: readonly KustomizeResource[], image: Image): void {
+  for (const { object } of resources) if (object.kind !== 'CustomResourceDefinition') changeImages(object, image);
 }

@@ -5,7 +5,7 @@ import type { KubectlCall, KubectlVerb } from '../call.ts';
 import { CommandError } from '../errors.ts';
 import { clientVersionInfo } from '../serverVersion.ts';
 
-export const kustomizeVersion = 'v5.8.1';
+const kustomizeVersion = 'v5.8.1';
 
 function print(call: KubectlCall, versions: Json): void {
   const output = call.flags.string('output');

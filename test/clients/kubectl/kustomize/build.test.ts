@@ -35,14 +35,6 @@ const cases: Record<string, Record<string, string>> = {
     'kustomization.yaml':
       'resources: [base]\nnameSuffix: -z\nnamespace: n\nconfigMapGenerator: [{name: conf, behavior: merge, literals: [q=w]}]\n',
   },
-  'configurations tell of fields of other kinds': {
-    'kustomization.yaml':
-      'resources: [r.yaml]\nnamePrefix: p-\ncommonLabels: {l: v}\ncommonAnnotations: {note: on-it}\nimages: [{name: nginx, newTag: "9"}]\nreplicas: [{name: t, count: 7}]\nconfigurations: [c.yaml]\nbuildMetadata: [managedByLabel]\n',
-    'c.yaml':
-      'nameReference: [{kind: ConfigMap, version: v1, fieldSpecs: [{path: spec/configRef/name, kind: Thing}]}]\ncommonLabels: [{path: spec/labels, create: true, kind: Thing}]\ncommonAnnotations: [{path: spec/notes, create: true, kind: Thing}]\nimages: [{path: spec/img, kind: Thing}]\nreplicas: [{path: spec/count, create: true, kind: Thing}]\n',
-    'r.yaml':
-      'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\n---\napiVersion: e.io/v1\nkind: Thing\nmetadata: {name: t}\nspec: {configRef: {name: x}, img: nginx, count: 1}\n',
-  },
   'patches put what is new first': {
     ...base,
     'kustomization.yaml':
@@ -68,70 +60,6 @@ const cases: Record<string, Record<string, string>> = {
       .map((k) => `apiVersion: ${k.split(' ')[0]}\nkind: ${k.split(' ')[1]}\nmetadata: {name: n}\n`)
       .join('---\n'),
   },
-  'variables, where texts may have them': {
-    ...base,
-    'kustomization.yaml':
-      'resources: [base, s.yaml]\nnamePrefix: p-\nvars: [{name: SVC, objref: {apiVersion: v1, kind: Service, name: s}}, {name: PORT, objref: {apiVersion: v1, kind: Service, name: s}, fieldref: {fieldpath: "spec.ports[0].port"}}]\n',
-    's.yaml':
-      'apiVersion: v1\nkind: Service\nmetadata: {name: s}\nspec: {ports: [{port: 80}]}\n---\napiVersion: v1\nkind: Pod\nmetadata: {name: pod}\nspec: {containers: [{name: c, image: i, args: ["$(SVC):$(PORT)", "$$(SVC)", "$(NO)"], env: [{name: A, value: $(SVC)}]}]}\n',
-  },
-  "kustomize's own plugins, each by an object": {
-    ...base,
-    'kustomization.yaml': 'resources: [base]\ngenerators: [g.yaml]\ntransformers: [t.yaml]\n',
-    'g.yaml': 'apiVersion: builtin\nkind: SecretGenerator\nmetadata: {name: s}\nliterals: [a=b]\n',
-    't.yaml':
-      'apiVersion: builtin\nkind: LabelTransformer\nmetadata: {name: l}\nlabels: {x: z}\nfieldSpecs: [{path: metadata/labels, create: true}]\n---\napiVersion: builtin\nkind: PatchTransformer\nmetadata: {name: p}\npatch: \'[{"op":"add","path":"/spec/replicas","value":7}]\'\ntarget: {kind: Deployment}\n',
-  },
-  'a variable is what its object is by then, one of a version that is named': {
-    'kustomization.yaml':
-      'resources: [s.yaml]\nnamespace: n\nnamePrefix: p-\nvars:\n- {name: SVC, objref: {apiVersion: v1, kind: Service, name: s}, fieldref: {fieldPath: metadata.namespace}}\n- {name: MAP, objref: {version: v1, kind: Service, name: s}, fieldref: {fieldPath: spec}}\n',
-    's.yaml':
-      'apiVersion: v1\nkind: Service\nmetadata: {name: s}\nspec: {ports: [{port: 80}]}\n---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {name: d, labels: {in: $(SVC)}}\nspec: {template: {metadata: {annotations: {a: $(SVC)-$(MAP)}}, spec: {containers: [{name: c, image: $(SVC)}]}}}\n',
-  },
-  'a variable whose object has no version': {
-    ...base,
-    'kustomization.yaml': 'resources: [base]\nvars: [{name: X, objref: {kind: Deployment, name: web}}]\n',
-  },
-  'a variable that is there twice': {
-    ...base,
-    'kustomization.yaml':
-      'resources: [base]\nvars: [{name: X, objref: {kind: Pod, name: a}}, {name: X, objref: {kind: Pod, name: b}}]\n',
-  },
-  'definitions of other kinds tell of their fields': {
-    'kustomization.yaml':
-      'resources: [r.yaml]\ncrds: [bee.json]\nnamePrefix: p-\ncommonLabels: {l: v}\ncommonAnnotations: {note: on-it}\n',
-    'bee.json': JSON.stringify({
-      'x.v1.Bee': {
-        Schema: { properties: { apiVersion: {}, kind: {}, metadata: {}, spec: { $ref: 'x.v1.BeeSpec' } } },
-      },
-      'x.v1.BeeSpec': {
-        Schema: {
-          properties: {
-            nick: { 'x-kubernetes-identity': '' },
-            chosen: { 'x-kubernetes-label-selector': '' },
-            notes: { 'x-kubernetes-annotation': '' },
-            honey: { 'x-kubernetes-object-ref-api-version': 'v1', 'x-kubernetes-object-ref-kind': 'ConfigMap' },
-          },
-        },
-      },
-    }),
-    'r.yaml':
-      'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\n---\napiVersion: x/v1\nkind: Bee\nmetadata: {name: b}\nspec: {nick: n, chosen: {a: b}, notes: {a: b}, honey: {name: x}}\n',
-  },
-  'definitions that are none': {
-    ...base,
-    'kustomization.yaml': 'resources: [base]\ncrds: [c.yaml]\n',
-    'c.yaml': 'apiVersion: v1\n',
-  },
-  'where everything comes from, and what has changed it': {
-    ...base,
-    'kustomization.yaml':
-      'resources: [base]\ncomponents: [part]\nbuildMetadata: [originAnnotations, transformerAnnotations, managedByLabel]\nnameSuffix: -z\nlabels: [{pairs: {a: b}}]\ntransformers: [t.yaml]\nsecretGenerator: [{name: s, literals: [a=b]}]\n',
-    'part/kustomization.yaml':
-      'apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\nconfigMapGenerator: [{name: conf, behavior: merge, literals: [q=w]}]\nnamePrefix: c-\n',
-    't.yaml':
-      'apiVersion: builtin\nkind: AnnotationsTransformer\nmetadata: {name: more}\nannotations: {x: z}\nfieldSpecs: [{path: metadata/annotations, create: true}]\n',
-  },
   'names of fields in any case': { ...base, 'kustomization.yaml': 'Resources: [base]\nNAMEPREFIX: up-\n' },
   'a field of another type': { 'kustomization.yaml': 'configMapGenerator: [{name: a, options: {immutable: "yes"}}]\n' },
   'a list of another type, in a type that is embedded': {
@@ -154,16 +82,7 @@ const cases: Record<string, Record<string, string>> = {
   'a secret longer than a line': {
     'kustomization.yaml': `secretGenerator: [{name: s, literals: [a=${'x'.repeat(60)}, b=${'y'.repeat(200)}]}]\n`,
   },
-  'a variable of nothing': {
-    'kustomization.yaml':
-      'configMapGenerator: [{name: c, literals: [a=b]}]\nvars: [{name: X, objref: {apiVersion: v1, kind: Service, name: no}}]\n',
-  },
   'an order that is not known': { ...base, 'kustomization.yaml': 'resources: [base]\nsortOptions: {order: up}\n' },
-  'a plugin that is a program': {
-    ...base,
-    'kustomization.yaml': 'resources: [base]\ntransformers: [t.yaml]\n',
-    't.yaml': 'apiVersion: x.io/v1\nkind: Ext\nmetadata: {name: e}\n',
-  },
   'a field that is not known': { 'kustomization.yaml': 'resource: []\n' },
   'two objects without a separator': {
     'kustomization.yaml': 'resources: [d.yaml]\n',
@@ -187,6 +106,25 @@ const cases: Record<string, Record<string, string>> = {
     'kustomization.yaml': 'resources: [d.yaml]\npatches: [{target: {name: conf}, path: p.yaml}]\n',
     'p.yaml':
       '- {op: replace, path: /metadata/name, value: new}\n- {op: add, path: /metadata/annotations/a, value: 3}\n',
+  },
+  'a hash of text that JSON escapes': {
+    'kustomization.yaml': 'configMapGenerator: [{name: a, literals: ["page=<b>&</b>"]}]\n',
+  },
+  'an empty patch': {
+    ...base,
+    'kustomization.yaml': 'resources: [base]\npatches: [{path: p.yaml}]\n',
+    'p.yaml': '# Later\n',
+  },
+  'an empty strategic merge patch': {
+    ...base,
+    'kustomization.yaml': 'resources: [base]\npatchesStrategicMerge: [p.yaml]\n',
+    'p.yaml': '# Later\n',
+  },
+  'a binding follows its renamed policy': {
+    'kustomization.yaml': 'resources: [p.yaml]\nnamePrefix: x-\nnamespace: shop\n',
+    'p.yaml': ['ValidatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding\nspec: {policyName: p}']
+      .map((kind) => `apiVersion: admissionregistration.k8s.io/v1\nmetadata: {name: p}\nkind: ${kind}\n`)
+      .join('---\n'),
   },
   'a patch for nothing': {
     ...base,

@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { toCanonicalJson } from '#lib/formats/canonicalJson.ts';
+import { escapeJsonForHtml } from '#lib/go/json.ts';
 import type { Json } from '#lib/json.ts';
 
 /** Replaces the hex digits that are or resemble vowels, so that the hash cannot spell words. */
@@ -11,7 +12,12 @@ function encodeHex(hex: string): string {
   return [...hex.slice(0, 10)].map((digit) => replaced[digit] ?? digit).join('');
 }
 
-const hashOf = (value: Json): string => encodeHex(createHash('sha256').update(toCanonicalJson(value)).digest('hex'));
+const hashOf = (value: Json): string =>
+  encodeHex(
+    createHash('sha256')
+      .update(escapeJsonForHtml(toCanonicalJson(value)))
+      .digest('hex'),
+  );
 
 export function configMapHash({ metadata, data, binaryData, immutable }: Json): string {
   return hashOf({
