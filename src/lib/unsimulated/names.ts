@@ -22,6 +22,7 @@ export const hostPrograms: readonly (readonly [names: readonly string[], alterna
   [words('brew dnf snap yum'), 'Use apt-get.'],
   [words('emacs nvim'), 'Use vim or nano.'],
   [words('reset tset'), 'Use clear. To restart a lab, run "cka-lab reset".'],
+  [words('getopt'), 'Use the getopts builtin.'],
   [words('fc'), 'To edit a command, press Ctrl-X Ctrl-E.'],
   [words('bind compgen'), ''],
   [words('screen tmux'), 'Open another terminal.'],

@@ -20,9 +20,9 @@ export type JqNode =
   | { type: 'text'; parts: readonly (string | JqNode)[]; format: string | undefined }
   | { type: 'format'; name: string }
   | { type: 'variable'; name: string; at: number }
-  | { type: 'index'; of: JqNode; by: JqNode }
-  | { type: 'slice'; of: JqNode; from: JqNode | undefined; to: JqNode | undefined }
-  | { type: 'each'; of: JqNode }
+  | { type: 'index'; of: JqNode; by: JqNode; isOptional?: true }
+  | { type: 'slice'; of: JqNode; from: JqNode | undefined; to: JqNode | undefined; isOptional?: true }
+  | { type: 'each'; of: JqNode; isOptional?: true }
   | { type: 'try'; body: JqNode; otherwise: JqNode | undefined }
   | { type: 'array'; body: JqNode | undefined }
   | { type: 'object'; members: readonly { key: JqNode; value: JqNode }[] }

@@ -4,6 +4,7 @@ import { KilledBySignal } from '../../flow.ts';
 import { type CommandCall, FileError, type ShellCommand } from '../../machine.ts';
 import { BufferedWriter, readAll, yieldToScheduler } from '../../streams.ts';
 import type { ShellProgram } from '../../tasks.ts';
+import { reportUnsimulated } from '../realOptions.ts';
 import type { JqNode } from './ast.ts';
 import type { JqHost } from './evaluator.ts';
 import { jqNativeFunctions } from './functions.ts';
@@ -13,7 +14,7 @@ import { JqSyntaxError } from './lexer.ts';
 import { getJqLibrary } from './library.ts';
 import { checkNames } from './names.ts';
 import { JqHalt } from './native.ts';
-import { type JqOptions, JqUsageError, parseJqOptions, usage } from './options.ts';
+import { type JqOptions, JqUnsimulatedOption, JqUsageError, parseJqOptions, usage } from './options.ts';
 import { parseJqProgram } from './parser.ts';
 import { createRootScope } from './scope.ts';
 import { isTrue, JqError, type JqValue } from './values.ts';
@@ -134,10 +135,10 @@ class JqRunner {
     } catch (error) {
       if (!(error instanceof JqError)) throw error;
       yield* printer.flush();
-      const where = this.inputs.line > 0 || !settings.isNull ? `<stdin>:${this.inputs.line}` : '<unknown>';
+      const where = settings.isNull ? '<unknown>' : `${this.inputs.fileName ?? '<stdin>'}:${this.inputs.line}`;
       const detail =
         typeof error.value === 'string' ? `: ${error.value}` : ` (not a string): ${formatJqJson(error.value)}`;
-      this.call.err.push(`jq: error (at ${settings.isNull ? '<unknown>' : where})${detail}\n`);
+      this.call.err.push(`jq: error (at ${where})${detail}\n`);
       this.status = 5;
     }
   }
@@ -213,6 +214,7 @@ export const jq: ShellCommand = function* (call) {
     text = settings.program;
     return yield* run(call, settings);
   } catch (error) {
+    if (error instanceof JqUnsimulatedOption) return reportUnsimulated(call, error.message, 'Use tostream.');
     if (error instanceof JqUsageError) {
       call.err.push(
         error.message === ''

@@ -13,7 +13,17 @@ import { applyJqOperator as operations } from './operators.ts';
 import type { JqPath } from './paths.ts';
 import { type JqClosure, type JqFunction, type JqScope, withFunction } from './scope.ts';
 import { evaluateAssignment } from './update.ts';
-import { isNumber, isTrue, JqError, type JqObjectMembers, type JqValue, numberOf, typeOf } from './values.ts';
+import {
+  isArray,
+  isNumber,
+  isObject,
+  isTrue,
+  JqError,
+  type JqObjectMembers,
+  type JqValue,
+  numberOf,
+  typeOf,
+} from './values.ts';
 
 class Break extends Error {
   constructor(readonly id: object) {
@@ -32,6 +42,16 @@ const stepsPerYield = 20_000;
 /** Aborts jq itself. A program cannot catch it with `try`. */
 export class JqOutOfMemory extends OutOfMemory {
   override readonly message = 'memory exhausted';
+}
+
+/** Returns undefined if an optional step does not apply to the value. */
+function tryIndex(item: JqItem, by: JqValue, isOptional = false): JqItem | undefined {
+  try {
+    return indexItem(item, by);
+  } catch (error) {
+    if (isOptional && error instanceof JqError) return undefined;
+    throw error;
+  }
 }
 
 export class JqInterpreter implements JqEvaluator {
@@ -83,13 +103,17 @@ export class JqInterpreter implements JqEvaluator {
         return;
       case 'index':
         for (const by of this.values(node.by, item, scope))
-          for (const of of this.run(node.of, item, scope)) yield indexItem(of, by);
+          for (const of of this.run(node.of, item, scope)) {
+            const found = tryIndex(of, by, node.isOptional);
+            if (found) yield found;
+          }
         return;
       case 'slice':
         yield* this.slices(node, item, scope);
         return;
       case 'each':
-        for (const of of this.run(node.of, item, scope)) yield* iterateItem(of);
+        for (const of of this.run(node.of, item, scope))
+          if (!node.isOptional || isArray(of.value) || isObject(of.value)) yield* iterateItem(of);
         return;
       case 'recurse':
         yield* recurseItem(item);
@@ -229,31 +253,27 @@ export class JqInterpreter implements JqEvaluator {
 
   private *alternative({ left, right }: Extract<JqNode, { type: 'logical' }>, item: JqItem, scope: JqScope): JqOutputs {
     let any = false;
-    try {
-      for (const one of this.run(left, item, scope)) {
-        if (!isTrue(one.value)) continue;
-        any = true;
-        yield one;
-      }
-    } catch (error) {
-      if (!(error instanceof JqError)) throw error;
+    for (const one of this.run(left, item, scope)) {
+      if (!isTrue(one.value)) continue;
+      any = true;
+      yield one;
     }
     if (!any) yield* this.run(right, item, scope);
   }
 
-  private *slices({ of, from, to }: Extract<JqNode, { type: 'slice' }>, item: JqItem, scope: JqScope): JqOutputs {
+  private *slices(
+    { of, from, to, isOptional }: Extract<JqNode, { type: 'slice' }>,
+    item: JqItem,
+    scope: JqScope,
+  ): JqOutputs {
     const ends = to ? [...this.values(to, item, scope)] : [null];
     const begins = from ? [...this.values(from, item, scope)] : [null];
     for (const end of ends)
       for (const begin of begins)
-        for (const one of this.run(of, item, scope))
-          yield indexItem(
-            one,
-            new Map([
-              ['start', begin],
-              ['end', end],
-            ]),
-          );
+        for (const one of this.run(of, item, scope)) {
+          const found = tryIndex(one, new Map<string, JqValue>().set('start', begin).set('end', end), isOptional);
+          if (found) yield found;
+        }
   }
 
   private *attempt({ body, otherwise }: Extract<JqNode, { type: 'try' }>, item: JqItem, scope: JqScope): JqOutputs {

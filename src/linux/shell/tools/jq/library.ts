@@ -7,6 +7,7 @@ const text = `
 def select(f): if f then . else empty end;
 def map(f): [.[] | f];
 def map_values(f): .[] |= f;
+def recurse: ..;
 def recurse(f; cond): recurse(f | select(cond));
 def values: select(. != null);
 def nulls: select(. == null);

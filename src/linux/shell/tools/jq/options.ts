@@ -7,6 +7,9 @@ import { JqError, type JqValue } from './values.ts';
 
 const version = 'jq-1.8.1\n';
 
+/** The message is the option. */
+export class JqUnsimulatedOption extends Error {}
+
 /** An invalid command line. An empty message prints the help text. */
 export class JqUsageError extends Error {
   constructor(
@@ -141,7 +144,8 @@ class JqOptionParser {
     else if (name === 'tab') this.indent = '\t';
     else if (name === 'indent') return this.indented(remaining[0]);
     else if (['arg', 'argjson', 'slurpfile', 'rawfile'].includes(name)) return this.variable(name, remaining);
-    else if (['seq', 'raw-output0', 'unbuffered', 'stream'].includes(name)) this.seen.add(name);
+    else if (['seq', 'raw-output0', 'unbuffered'].includes(name)) this.seen.add(name);
+    else if (name === 'stream' || name === 'stream-errors') throw new JqUnsimulatedOption(arg);
     else throw new JqUsageError(`Unknown option ${arg}`);
     return 0;
   }

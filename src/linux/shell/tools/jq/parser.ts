@@ -26,6 +26,12 @@ const kinds: Readonly<Record<string, string>> = {
   string: 'QQSTRING_START',
 };
 
+/** After a field, an index, a slice or `[]`, a `?` covers only that step. After anything else, it covers the whole term. */
+const makeOptional = (node: JqNode, isParenthesized: boolean): JqNode =>
+  !isParenthesized && (node.type === 'index' || node.type === 'slice' || node.type === 'each') && !node.isOptional
+    ? { ...node, isOptional: true }
+    : { type: 'try', body: node, otherwise: undefined };
+
 class Parser {
   private at = 0;
 
@@ -159,7 +165,9 @@ class Parser {
    * consume the `as` themselves.
    */
   private postfix(binds = true): JqNode {
-    let node = this.term();
+    const isParenthesized = this.isNext('(');
+    const term = this.term();
+    let node = term;
     for (;;) {
       if (this.next.kind === 'field')
         node = { type: 'index', of: node, by: { type: 'literal', value: this.advance().text } };
@@ -167,7 +175,7 @@ class Parser {
         this.at += 1;
         node = { type: 'index', of: node, by: this.string(undefined) };
       } else if (this.isNext('.') && this.tokens[this.at + 1]?.text === '[') this.at += 1;
-      else if (this.accept('?')) node = { type: 'try', body: node, otherwise: undefined };
+      else if (this.accept('?')) node = makeOptional(node, isParenthesized && node === term);
       else if (this.accept('[')) node = this.brackets(node);
       else if (binds && this.isNext('as')) {
         this.at += 1;

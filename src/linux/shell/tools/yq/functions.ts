@@ -36,6 +36,10 @@ export function readYqProgram(text: string): JqNode {
     const call = node as { type?: string; name?: string; args?: readonly unknown[] };
     const name = call.type === 'call' ? renamed[`${call.name}/${call.args?.length}`] : undefined;
     if (name) call.name = name;
+    // In yq, a path through a scalar is no error, so the alternative applies.
+    const step = node as JqNode;
+    if (step.type === 'logical' && step.operator === '//')
+      step.left = { type: 'try', body: step.left, otherwise: undefined };
     for (const one of Object.values(node)) visit(one);
   };
   const program = parseJqProgram(text);
