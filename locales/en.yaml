@@ -1924,7 +1924,7 @@ parts:
       start the containers, and reports the progress in the Pod's status.
     node: The kubelet registers its node with the API server and reports the node's status. Pods can be scheduled once the node is Ready.
     nodeLost: >-
-      The kubelet on {name} has not renewed its Lease for 40 seconds, so the node controller sets the Ready condition to Unknown. The
+      The kubelet on {name} has not renewed its Lease for 50 seconds, so the node controller sets the Ready condition to Unknown. The
       node's Pods might still be running, but no new Pods are scheduled on it.
     tainted: >-
       A taint keeps Pods off a node unless they tolerate it. The node controller adds and removes taints based on the node's conditions.
@@ -1987,7 +1987,7 @@ parts:
       No controllers are running, so new Deployments get no Pods and deleted Pods are not replaced. Existing Pods keep running.
     kube-scheduler: New Pods are not assigned to a node and stay Pending. Existing Pods keep running.
     kubelet: >-
-      Pods cannot be started or stopped on this node, but existing containers keep running. The node becomes NotReady after 40
+      Pods cannot be started or stopped on this node, but existing containers keep running. The node becomes NotReady after 50
       seconds, and 5 minutes later its Pods are evicted and replaced on other nodes.
     kube-proxy: >-
       The existing rules stay in the kernel, so existing Services keep working. The rules are no longer updated: new Services are

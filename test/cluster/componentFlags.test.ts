@@ -76,6 +76,20 @@ it.each([
     ['ssh node01 systemctl stop kubelet; sleep 18', "kubectl get node node01 --no-headers | awk '{print $2}'"],
     'NotReady\n',
   ],
+  ...[40, 50].map(
+    (seconds) =>
+      [
+        // Older courses teach 40 seconds. The other flag leaves the default.
+        seconds === 40 ? '--node-monitor-grace-period=40s' : '--v=0',
+        [
+          'ssh node01 systemctl stop kubelet; sleep 90',
+          `renewed=$(kubectl get lease node01 -n kube-node-lease -o jsonpath='{.spec.renewTime}')`,
+          `lost=$(kubectl get node node01 -o jsonpath='{.status.conditions[?(@.type=="Ready")].lastTransitionTime}')`,
+          'echo $((($(date -d $lost +%s) - $(date -d $renewed +%s)) / 10 * 10))',
+        ],
+        `${seconds}\n`,
+      ] as const,
+  ),
   [
     '--terminated-pod-gc-threshold=2',
     [

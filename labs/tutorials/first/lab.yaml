@@ -202,14 +202,14 @@ steps:
         conditions:
           - {that: host.units.kubelet.active != "active", expect: silent}
     explanation: >-
-      Nothing has changed yet. For the first 40 seconds, `kubectl get nodes` still reports node02 as Ready. The control plane (the
+      Nothing has changed yet. For the first 50 seconds, `kubectl get nodes` still reports node02 as Ready. The control plane (the
       components that manage the cluster) does not poll nodes. It waits for their heartbeats, and allows a grace period before it
       treats a node as unreachable.
   - id: lost
-    title: After 40 seconds
+    title: After 50 seconds
     live: components
-    text: Wait 40 seconds, and watch the status of node02 with `kubectl get nodes`.
-    skip: 40
+    text: Wait 50 seconds, and watch the status of node02 with `kubectl get nodes`.
+    skip: 50
     replayUntil: return
     eventually: [lost]
     checks:
@@ -219,9 +219,9 @@ steps:
         conditions:
           - {that: 'object.status.conditions.exists(c, c.type == "Ready" && c.status != "True")', expect: lost}
     explanation: >-
-      node02 is NotReady because it sent no heartbeat for 40 seconds. The control plane cannot determine whether the
-      node has crashed or only lost its network connection, so it does not evict the node's Pods yet. This lab uses the
-      40 seconds that CKA courses teach. Since v1.32, real clusters wait 50 seconds.
+      node02 is NotReady because it sent no heartbeat for 50 seconds. The control plane cannot determine whether the
+      node has crashed or only lost its network connection, so it does not evict the node's Pods yet. Older
+      courses teach 40 seconds, which was the default before v1.32.
   - id: forsaken
     title: After 5 minutes
     live: components
@@ -378,7 +378,7 @@ expectations:
   moved: 2 ready hello Pods on node02 (this takes a few seconds)
   opened: node01 without the status SchedulingDisabled
   silent: the kubelet on node02 is stopped
-  lost: node02 with the status NotReady (this takes about 40 seconds)
+  lost: node02 with the status NotReady (this takes about 50 seconds)
   elsewhere: 2 hello Pods running on other nodes (this takes about 5 minutes)
   awake: the kubelet on node02 is running
   back: node02 with the status Ready (this takes a few seconds)

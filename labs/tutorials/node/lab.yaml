@@ -166,7 +166,7 @@ steps:
     hints:
       - Run `systemctl stop` on node01, with `sudo`.
     solution: ssh node01 sudo systemctl stop kubelet
-    skip: 40
+    skip: 50
     eventually: [unready]
     checks:
       - kind: host
@@ -228,7 +228,7 @@ expectations:
   manifest: beacon.yaml in /etc/kubernetes/manifests
   running: the Pod is running (this takes a few seconds)
   stopped: the kubelet on node01 is stopped
-  unready: node01 is NotReady (this takes 40 seconds)
+  unready: node01 is NotReady (this takes 50 seconds)
   started: the kubelet on node01 is running
   removed: the manifest of the static Pod is removed
   ready: node01 is Ready (this takes a few seconds)

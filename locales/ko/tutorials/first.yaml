@@ -84,15 +84,15 @@ steps:
       재현하세요. `ssh`는 다른 호스트에서, `sudo`는 관리자 권한으로 명령을 실행하고, `systemctl`은 시스템 서비스를
       중지하거나 시작합니다.
     explanation: >-
-      아직 달라진 것은 없습니다. 처음 40초 동안 `kubectl get nodes` 명령은 node02 노드를 Ready로 표시합니다. 컨트롤 플레인(클러스터를
+      아직 달라진 것은 없습니다. 처음 50초 동안 `kubectl get nodes` 명령은 node02 노드를 Ready로 표시합니다. 컨트롤 플레인(클러스터를
       관리하는 컴포넌트)은 노드를 폴링하지 않고 하트비트를 기다리며, 유예 기간이 지나야 노드에 접근할 수 없다고 판단합니다.
   lost:
-    title: 40초 후
-    text: 40초 동안 기다리며 `kubectl get nodes`로 node02 노드의 상태를 확인하세요.
+    title: 50초 후
+    text: 50초 동안 기다리며 `kubectl get nodes`로 node02 노드의 상태를 확인하세요.
     explanation: >-
-      40초 동안 하트비트가 없어 node02 노드가 NotReady 상태가 되었습니다. 컨트롤 플레인은 노드가 다운되었는지 네트워크
-      연결만 끊겼는지 알 수 없으므로 아직 파드를 축출하지 않습니다. 이 환경은 CKA 강의에 나오는 40초를 사용합니다.
-      v1.32부터 실제 클러스터는 50초를 기다립니다.
+      50초 동안 하트비트가 없어 node02 노드가 NotReady 상태가 되었습니다. 컨트롤 플레인은 노드가 다운되었는지 네트워크
+      연결만 끊겼는지 알 수 없으므로 아직 파드를 축출하지 않습니다. 예전 강의에 나오는 40초는
+      v1.32 이전의 기본값입니다.
   forsaken:
     title: 5분 후
     text: >-
@@ -144,7 +144,7 @@ expectations:
   moved: node02 노드에서 준비된 hello 파드 2개(몇 초 걸립니다)
   opened: SchedulingDisabled 상태가 해제된 node01 노드
   silent: node02 노드의 kubelet 중지
-  lost: NotReady 상태인 node02 노드(약 40초 걸립니다)
+  lost: NotReady 상태인 node02 노드(약 50초 걸립니다)
   elsewhere: 다른 노드에서 실행 중인 hello 파드 2개(약 5분 걸립니다)
   awake: node02 노드의 kubelet 실행
   back: Ready 상태인 node02 노드(몇 초 걸립니다)

@@ -106,7 +106,7 @@ expectations:
   manifest: /etc/kubernetes/manifests의 beacon.yaml
   running: 실행 중인 파드(몇 초 걸립니다)
   stopped: node01의 kubelet 중지
-  unready: NotReady 상태인 node01(40초 걸립니다)
+  unready: NotReady 상태인 node01(50초 걸립니다)
   started: node01의 kubelet 실행
   removed: 스태틱 파드의 매니페스트 제거
   ready: Ready 상태인 node01(몇 초 걸립니다)

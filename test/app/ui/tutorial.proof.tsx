@@ -28,9 +28,9 @@ it('Enter advances after a completed step, and Ctrl-G k skips a wait', async () 
   deps.tutorial.completeStep();
   await type('');
   await type('\r');
-  expect(frame()).toMatch(/\n After 40 seconds\n.*\^G k {2}Skip 40 seconds/s);
+  expect(frame()).toMatch(/\n After 50 seconds\n.*\^G k {2}Skip 50 seconds/s);
   await type(`${keys.menu}k`);
-  expect(frame()).toMatch(/\n ✓ After 40 seconds\n.*Enter {2}Finish/s);
+  expect(frame()).toMatch(/\n ✓ After 50 seconds\n.*Enter {2}Finish/s);
 });
 
 it('warns only when the result differs, and keeps the title and the command on the screen', async () => {
@@ -60,7 +60,7 @@ it('offers a hint and the solution, and restores or skips the step', async () =>
   await type(`${keys.menu}r`, '\r');
   expect(frame()).not.toContain('The command failed');
   await type(`${keys.menu}k`, '\r');
-  expect(frame()).toMatch(/\n After 40 seconds\n.*prevented a full restore/s);
+  expect(frame()).toMatch(/\n After 50 seconds\n.*prevented a full restore/s);
 });
 
 it('reports a failed command without repeating its error, until the next command starts', async () => {

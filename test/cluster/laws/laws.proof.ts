@@ -156,7 +156,7 @@ describe('a 30-second component outage does not change the final outcome', () =>
 });
 
 describe('a kubelet failure', () => {
-  it('makes its node NotReady after 40 seconds and reschedules its Pods after five minutes', () => {
+  it('makes its node NotReady after 50 seconds and reschedules its Pods after five minutes', () => {
     const cluster = new Cluster(createInitialState('standard'));
     cluster.advance(scenarioStartTime + 60_000);
     const client = createAdminClient(cluster);

@@ -138,7 +138,7 @@ describe('Deployments', () => {
 });
 
 describe('Nodes', () => {
-  test('an unresponsive Node is tainted after 40 seconds, and its Pods are evicted five minutes later', () => {
+  test('an unresponsive Node is tainted after 50 seconds, and its Pods are evicted five minutes later', () => {
     const story = new ControllerScenario();
     story.deployment('web', 2);
     const onNode01 = (): number =>
@@ -148,7 +148,7 @@ describe('Nodes', () => {
     const kubelet = story.after(10).state.hosts.find(({ name }) => name === 'node01')?.units.kubelet;
     if (!kubelet) throw new Error('node01 has no kubelet');
     kubelet.active = 'inactive';
-    expect([story.after(30).client.get('nodes', 'node01').spec.taints, onNode01()]).toEqual([undefined, 1]);
+    expect([story.after(40).client.get('nodes', 'node01').spec.taints, onNode01()]).toEqual([undefined, 1]);
     expect(story.after(11) && keys()).toEqual([
       'node.kubernetes.io/unreachable:NoSchedule',
       'node.kubernetes.io/unreachable:NoExecute',

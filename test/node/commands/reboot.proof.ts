@@ -84,7 +84,7 @@ ls: cannot access '/run/note': No such file or directory
   );
 });
 
-it('without its kubelet the node is NotReady after 40 seconds, and its Pods are evicted after five minutes', async () => {
+it('without its kubelet the node is NotReady after 50 seconds, and its Pods are evicted after five minutes', async () => {
   const user = new TerminalDriver(initialClusterState('standard'));
   await typed(
     user,

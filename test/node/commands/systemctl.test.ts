@@ -79,7 +79,7 @@ disabled
   expect(
     await user.session([
       'exit',
-      'sleep 30',
+      'sleep 40',
       ready,
       'sleep 10',
       ready,
@@ -90,7 +90,7 @@ disabled
   ).toBe(`candidate@node01:~$ exit
 logout
 Connection to node01 closed.
-candidate@base:~$ sleep 30
+candidate@base:~$ sleep 40
 candidate@base:~$ ${ready}
 Ready
 candidate@base:~$ sleep 10

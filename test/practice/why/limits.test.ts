@@ -43,7 +43,7 @@ it('tells an image that may exist from a near miss', () => {
     'UPPER',
     'nginx',
   ];
-  expect([...others, ...mistakes].filter((image) => findImageNotice(image, true))).toEqual(others);
+  expect([...others, ...mistakes].filter((image) => findImageNotice(image, { isSandbox: true }))).toEqual(others);
 });
 
 it.each([true, false])('explains an unknown image (sandbox: %s)', (isSandbox) => {

@@ -78,7 +78,7 @@ it.each([
 });
 
 it.each([
-  ['was reset', 'ssh node01 sudo kubeadm reset -f'],
+  ['was reset', 'ssh node01 sudo kubeadm reset -f; sleep 10'],
   ['has no Node', 'kubectl delete node node01'],
 ])('names the host that %s after kubeadm join on the control plane node', (_, setup) => {
   const command = typeOn('controlplane', 'sudo $(sudo kubeadm token create --print-join-command)');

@@ -18,8 +18,8 @@ import { eventRecorderFor } from '../shared/events.ts';
 import { controllerCredential } from '../shared/identity.ts';
 import { taintsOf } from '../shared/taints.ts';
 
-/** Default --node-monitor-grace-period, as taught in the course. Upstream raised its default to 50 seconds in v1.32. */
-const defaultGracePeriodMs = 40_000;
+/** The default of --node-monitor-grace-period since v1.32. */
+const defaultGracePeriodMs = 50_000;
 const getGracePeriod = (context: ComponentContext): number =>
   commandLineOf(context).duration('node-monitor-grace-period', defaultGracePeriodMs);
 const leaseNamespace = 'kube-node-lease';
