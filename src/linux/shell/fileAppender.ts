@@ -14,8 +14,8 @@ const isDiskFull = (error: unknown): boolean => error instanceof FileError && er
 export class FileAppender {
   private written = 0;
   private seenBulkChunks: number;
-  /** Set while only the file's size is stored. `text` is the stream, until it exceeds `maxStoredFillerBytes`. */
-  private filler: { size: number; text: string | undefined } | undefined;
+  /** Set while only the file's size is stored. `text` is the stream from the offset `start`, until it exceeds `maxStoredFillerBytes`. */
+  private filler: { start: number; size: number; text: string | undefined } | undefined;
   private isClosed = false;
   private hasOnlyZeros = true;
   /** A write has thrown, so the command has reported an error. */
@@ -49,7 +49,7 @@ export class FileAppender {
       const size = this.filler.size + text.length;
       if (this.files.fill(this.path, size, 'extend') < size) throw new FileError('ENOSPC');
       const isKept = this.filler.text !== undefined && this.written + text.length <= maxStoredFillerBytes;
-      this.filler = { size, text: isKept ? this.filler.text + text : undefined };
+      this.filler = { ...this.filler, size, text: isKept ? this.filler.text + text : undefined };
     }
     this.written += text.length;
   }
@@ -64,7 +64,7 @@ export class FileAppender {
     try {
       if (filler.text === undefined)
         this.reportLoss(`it has over ${formatMebibytes(maxStoredFillerBytes)} from an endless source`);
-      else files.write(path, files.read(path) + filler.text);
+      else files.write(path, files.read(path).slice(0, filler.start) + filler.text);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       this.reportLoss(`its contents could not be written: ${error.message}`);
@@ -90,7 +90,7 @@ export class FileAppender {
     const start = Math.max(0, text.length - written);
     files.write(path, text.slice(0, start));
     const size = files.fill(path, text.length, 'extend');
-    this.filler = { size, text: written <= maxStoredFillerBytes ? text.slice(start) : undefined };
+    this.filler = { start, size, text: written <= maxStoredFillerBytes ? text.slice(start) : undefined };
   }
 
   private store(text: string): void {

@@ -16,6 +16,8 @@ export interface FileInfo {
   size: number;
   /** The disk usage in bytes, if it differs from `size`. */
   taken?: number | undefined;
+  /** Set if only this beginning of the contents is stored. */
+  storedText?: string | undefined;
   at: Instant;
 }
 
@@ -30,8 +32,8 @@ export interface ShellFileSystem {
   read(path: string): string;
   write(path: string, text: string): void;
   /**
-   * Sets a file's size without storing contents, and returns how many bytes fit on the disk. `whole` allocates
-   * everything or fails; `sparse` needs no space; `extend` keeps the file's text as its beginning.
+   * Sets a file's size without storing its zeros, and returns how many bytes fit on the disk. `whole` allocates
+   * everything or fails; `sparse` needs no space; `extend` is for a stream. These keep the file's text as its beginning.
    */
   fill(path: string, size: number, mode?: FillMode): number;
   makeDirectory(path: string): void;

@@ -25,7 +25,13 @@ import { parentOf } from './fileSystem.ts';
 import { binDirectories, binSymlinks, listProgramsIn, programFile } from './installed.ts';
 import { FileError, type FileInfo, type ShellFileSystem } from './machine.ts';
 import { resolveShellPath } from './patterns.ts';
-import { checkStorageLimit, checkStreamLimit, measureStoredFiles } from './storageLimit.ts';
+import {
+  checkStorageLimit,
+  checkStreamLimit,
+  keepTextForFill,
+  measureStoredFiles,
+  readFilledText,
+} from './storageLimit.ts';
 
 export interface FileSystemUser {
   name: string;
@@ -88,6 +94,7 @@ export class HostFiles implements ShellFileSystem {
           return file.directory ? 4096 : (file.size ?? byteLength(file.text));
         },
         taken: file.taken,
+        storedText: file.taken === undefined ? undefined : file.text,
         at: file.at ?? this.host.installedAt ?? this.host.bootedAt,
       }
     );
@@ -118,7 +125,8 @@ export class HostFiles implements ShellFileSystem {
     const { file, real } = this.found(path);
     if (file.directory) throw new FileError('EISDIR');
     if (!this.may(real, 'r')) throw new FileError('EACCES');
-    return file.text;
+    // A program's file also has a size, but its text identifies the program.
+    return file.taken === undefined ? file.text : readFilledText(file.text, file.size);
   }
 
   write(path: string, text: string): void {
@@ -161,7 +169,7 @@ export class HostFiles implements ShellFileSystem {
     if (mode === 'whole' && size > free) return free;
 
     const written = mode === 'sparse' ? size : Math.min(size, free);
-    this.write(path, mode === 'extend' ? this.read(path) : '');
+    this.write(path, keepTextForFill(this.entry(this.real(path) ?? path)?.text ?? '', written, mode));
 
     const real = this.real(path) as string;
     this.host.files[real] = {

@@ -1,6 +1,8 @@
 // Limits the file contents that a cluster stores, because every command loads them with the saved state.
 import { formatMebibytes, maxStoredFileBytes } from '#lib/limits.ts';
 import type { HostState } from '../host/index.ts';
+import { byteLength, fromBytes, toBytes } from './bytes.ts';
+import type { FillMode } from './fileSystem.ts';
 import { FileError } from './machine.ts';
 
 /** Of filler beyond this, only the size is stored. It exceeds any API request, so test data for size limits has contents. */
@@ -14,6 +16,23 @@ const createLimitError = (scope: StorageScope): FileError =>
 /** A stream ends at the limit even if only its size is stored, because filling a whole disk would take minutes. */
 export function checkStreamLimit(scope: StorageScope, size: number): void {
   if (size > maxStoredFileBytes) throw createLimitError(scope);
+}
+
+/** Returns the contents of a file with this stored text. If it has a `size` beyond that text, the rest is zeros. */
+export function readFilledText(text: string, size: number | undefined): string {
+  if (size === undefined) return text;
+  if (size > maxStoredFillerBytes)
+    throw new FileError(
+      'EFBIG',
+      `cka-lab: only the size of filler over ${formatMebibytes(maxStoredFillerBytes)} is stored`,
+    );
+  return text + '\0'.repeat(Math.max(0, size - byteLength(text)));
+}
+
+/** Returns the text that a file keeps when `fill` sets its size. */
+export function keepTextForFill(text: string, size: number, mode: FillMode | undefined): string {
+  if (mode === undefined) return '';
+  return mode === 'extend' || byteLength(text) <= size ? text : fromBytes(toBytes(text).subarray(0, size));
 }
 
 const blockSize = 4096;

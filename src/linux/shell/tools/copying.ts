@@ -86,13 +86,14 @@ function* mayReplace(
 function copyFile(call: CommandCall, options: ToolOptions, source: string, target: string, found: FileInfo): void {
   const { files } = call.shell.machine;
   const isNew = !files.stat(target);
-  const text = files.read(source);
+  const text = found.storedText !== undefined && files.allows(source, 'r') ? found.storedText : files.read(source);
   if (!isNew && options.has('f') && !files.allows(target, 'w')) files.remove(target);
 
   // The contents of large files are not stored, only their size.
-  if (isEndlessDevice(source) || found.taken !== undefined) {
+  if (isEndlessDevice(source) || found.storedText !== undefined) {
     const size = isEndlessDevice(source) ? Number.POSITIVE_INFINITY : found.size;
-    if (files.fill(target, size) < size) throw new FileError('ENOSPC');
+    if (found.storedText) files.write(target, text);
+    if (files.fill(target, size, found.storedText ? 'whole' : undefined) < size) throw new FileError('ENOSPC');
   } else files.write(target, text);
 
   const keeps = options.has('a') || options.has('p');

@@ -3,6 +3,7 @@ import { byteLength, fromBytes, toBytes } from '../bytes.ts';
 import { isEndlessDevice } from '../devices.ts';
 import { FileAppender } from '../fileAppender.ts';
 import { type CommandCall, FileError, type ShellCommand, type ShellFileSystem } from '../machine.ts';
+import { maxStoredFillerBytes } from '../storageLimit.ts';
 import { CallbackSink, type InputSource, write } from '../streams.ts';
 import type { ShellProgram } from '../tasks.ts';
 import { printToolError } from './options.ts';
@@ -200,7 +201,9 @@ export const dd: ShellCommand = function* (call) {
   const plan = planCopy(call, given);
   const { from, to, limit } = plan;
   try {
-    if (to !== undefined && limit > maxStoredBytes && isEndlessDevice(from ?? '') && !to.startsWith('/dev/'))
+    // Filler reads as zeros, so random bytes are stored for as long as the file can be read.
+    const maxStored = from === '/dev/zero' ? maxStoredBytes : maxStoredFillerBytes;
+    if (to !== undefined && limit > maxStored && isEndlessDevice(from ?? '') && !to.startsWith('/dev/'))
       return fillFile(call, plan, to);
     const source = from === undefined ? call.input : call.shell.open(from);
     if (limit <= maxBufferBytes || !plan.isSequential) return yield* copyBuffered(call, plan, source);

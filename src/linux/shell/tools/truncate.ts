@@ -48,7 +48,7 @@ export const truncate: ShellCommand = defineSyncTool(
       const isDone = tryFileOperation(
         call,
         () => {
-          if (length > maxStoredBytes) files.fill(path, length, 'sparse');
+          if (length > maxStoredBytes || found?.storedText !== undefined) files.fill(path, length, 'sparse');
           else files.write(path, (found ? files.read(path) : '').slice(0, length).padEnd(length, '\0'));
         },
         (reason) => `cannot open '${word}' for writing: ${reason}`,

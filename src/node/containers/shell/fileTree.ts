@@ -253,6 +253,7 @@ export class ContainerFileTree {
         return isInMemory ? 40 + 20 * entries() : directory ? 4096 : (found.size ?? byteLength(text ?? ''));
       },
       ...(isInMemory ? { taken: 0 } : {}),
+      storedText: found.size === undefined ? undefined : text,
       at: at ?? this.since,
     };
   }

@@ -13,6 +13,7 @@ import {
   resolveShellPath,
   type ShellFileSystem,
 } from '#linux/shell/index.ts';
+import { keepTextForFill, readFilledText } from '#linux/shell/storageLimit.ts';
 import type { ContainerStartContext, FileChange } from '../program.ts';
 import { hasRootCapability } from '../requirements.ts';
 import { worldWritableDirectories } from './directories.ts';
@@ -67,7 +68,7 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
     const found = this.entry(path);
     if (found?.text === undefined) throw new FileError(found ? 'EISDIR' : 'ENOENT');
     if (!this.mayRead(path, found)) throw new FileError('EACCES');
-    return found.text;
+    return readFilledText(found.text, found.size);
   }
 
   write(path: string, text: string): void {
@@ -76,19 +77,20 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
     if (readDevice(path, 0) !== undefined || streamOfDevice(found?.link ?? '')) return;
     if (found && this.isReadOnlyForOwner(found)) throw this.refusal(path) ?? new FileError('EACCES');
     // Unchanged contents, as when opening for append, only need a permission check.
-    if (found?.text !== text) this.change(path, text, modeIn(found));
+    if (found?.text !== text || found.size !== undefined) this.change(path, text, modeIn(found));
     else this.demand(path);
   }
 
   /** Writes `size` bytes whose contents are not stored, or as many as fit. Returns that number. */
   fill(path: string, size: number, mode?: FillMode): number {
-    if (this.entry(path)?.directory) throw new FileError('EISDIR');
+    const found = this.entry(path);
+    if (found?.directory) throw new FileError('EISDIR');
     if (readDevice(path, 0) !== undefined) return size;
     if (mode === 'extend') checkStreamLimit('container', size);
     // A container's own disk has no size.
     const written = Math.min(Number.isFinite(size) ? size : maxStoredFileBytes, this.availableBytesFor(path));
     if (mode === 'whole' && written < size) return written;
-    this.change(path, mode === 'extend' ? this.read(path) : '', { size: written });
+    this.change(path, keepTextForFill(found?.text ?? '', written, mode), { size: written });
     return written;
   }
 

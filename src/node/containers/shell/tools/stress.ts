@@ -1,7 +1,8 @@
 // Tools that generate CPU, memory or disk load: stress and dd.
 import { isEndlessDevice } from '#linux/shell/devices.ts';
 import type { CommandCall, ShellCommand } from '#linux/shell/index.ts';
-import { parseDdSize } from '#linux/shell/tools/dd.ts';
+import { maxStoredFillerBytes } from '#linux/shell/storageLimit.ts';
+import { dd as copyBytes, parseDdSize } from '#linux/shell/tools/dd.ts';
 import { blockForever, burnCpu, exhaustMemory, printLines, sleepFor, worldOf } from './common.ts';
 
 const secondsPerUnit: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86400 };
@@ -41,7 +42,7 @@ export const stress: ShellCommand = function* (call: CommandCall) {
   return printLines(call, [`stress: info: [1] successful run completed in ${Math.round(parseSeconds(limit))}s`]);
 };
 
-/** Simulates only dd's messages and the size of the output file, not its contents. */
+/** For a load from an endless device, simulates only the messages and the size of the output file. */
 export const dd: ShellCommand = function* (call: CommandCall) {
   const option = (name: string): string | undefined =>
     call.args.find((arg) => arg.startsWith(`${name}=`))?.slice(name.length + 1);
@@ -52,7 +53,12 @@ export const dd: ShellCommand = function* (call: CommandCall) {
 
   const isEndless = count === undefined && target !== undefined && isEndlessDevice(option('if') ?? '');
   const wanted = isEndless && !target.startsWith('/dev/') ? Number.POSITIVE_INFINITY : size * Number(count ?? 1);
-  const written = target === undefined ? wanted : worldOf(call).files.fill(call.shell.resolve(target), wanted);
+  const source = option('if') ?? '';
+  const isLoad =
+    target !== undefined && isEndlessDevice(source) && (source === '/dev/zero' || wanted > maxStoredFillerBytes);
+  if (!isLoad) return yield* copyBytes(call);
+
+  const written = worldOf(call).files.fill(call.shell.resolve(target), wanted);
   const isFull = written < wanted;
   const records = Math.floor(written / size);
   if (isFull) call.err.push(`dd: error writing '${target}': No space left on device\n`);
