@@ -1,7 +1,7 @@
 // The system information that a host's kernel reports. Containers see the same values.
 import type { Instant } from '#lib/sim/index.ts';
 import { kernelBuild } from './disk/index.ts';
-import { getMemoryStats, type HostMemoryStats } from './memory.ts';
+import { getMemoryStats, type HostMemoryStats, systemMemoryBytes } from './memory.ts';
 import { processesOf } from './processes.ts';
 import { type ContainerUsageLookup, getProcessUsage } from './processUsage.ts';
 import type { HostState } from './state.ts';
@@ -13,12 +13,18 @@ export interface KernelInfo {
   bootedAt: Instant;
   /** The number of CPU cores available to processes. */
   cores: number;
-  memory: HostMemoryStats;
+  readonly memory: HostMemoryStats;
   /** The current CPU usage, in cores. */
   busy(): number;
   /** The load averages over 1, 5 and 15 minutes. */
   load(): readonly [number, number, number];
 }
+
+/** The figure of `kubectl top node`, by which the kubelet evicts Pods. */
+const measureUsedMemory = ({ pods }: HostState, measured: ContainerUsageLookup): number =>
+  Object.values(pods)
+    .flatMap(({ containers }) => Object.values(containers))
+    .reduce((sum, { run }) => sum + ((run && measured(run.id)?.memory) ?? 0), systemMemoryBytes);
 
 export function getKernelInfo(host: HostState, now: Instant, measured?: ContainerUsageLookup): KernelInfo {
   const busy = (): number =>
@@ -28,7 +34,9 @@ export function getKernelInfo(host: HostState, now: Instant, measured?: Containe
     version: kernelBuild,
     bootedAt: host.bootedAt,
     cores: Math.max(1, Number(host.facts.cpu)),
-    memory: getMemoryStats(host),
+    get memory() {
+      return getMemoryStats(host, measured && measureUsedMemory(host, measured));
+    },
     busy,
     load() {
       const load = 0.02 + busy();

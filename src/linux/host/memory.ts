@@ -20,11 +20,19 @@ export interface HostMemoryStats {
   swap: number;
 }
 
-export function getMemoryStats(host: Pick<HostState, 'facts' | 'kernel' | 'files'>): HostMemoryStats {
+/** The bytes that a host uses without its containers. */
+export const systemMemoryBytes = 420 * 1024 ** 2;
+
+/** `usedBytes` includes the containers. If they cannot be measured, the host has a typical load. */
+export function getMemoryStats(
+  host: Pick<HostState, 'facts' | 'kernel' | 'files'>,
+  usedBytes?: number,
+): HostMemoryStats {
   const { facts, kernel } = host;
   const total = parseKibibytes(facts.memory);
-  const taken = Math.round(total * 0.19);
-  const cached = Math.round(total * 0.36);
+  const taken = usedBytes === undefined ? Math.round(total * 0.19) : Math.min(total, Math.ceil(usedBytes / 1024));
+  // The kernel gives up its cache when programs need the memory.
+  const cached = Math.round(Math.min(total * 0.36, (total - taken) * 0.8));
   return {
     total,
     taken,

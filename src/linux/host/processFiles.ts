@@ -1,8 +1,10 @@
 // The commonly inspected files in the /proc/<pid> directories, for hosts and for containers.
+
 import { type Instant, seededBytes } from '#lib/sim/index.ts';
 import { getKernelInfo, type KernelInfo } from './kernelInfo.ts';
 import { type MountEntry, mountsOf } from './mounts.ts';
 import { commOf, type HostProcess, processesOf } from './processes.ts';
+import type { ContainerUsageLookup } from './processUsage.ts';
 import { defaultProcessUsage, type ProcessUsage } from './processUsage.ts';
 import type { HostFile, HostState } from './state.ts';
 import { uidOf } from './users.ts';
@@ -218,6 +220,23 @@ export interface ProcReader extends Pick<HostProcess, 'pid' | 'user' | 'argv'> {
   environment: readonly string[];
 }
 
+function formatMeminfo({ kernel }: ProcFilesystem): string {
+  const { total, free, available, buffers, cached, swap } = kernel.memory;
+  const rows = {
+    MemTotal: total,
+    MemFree: free,
+    MemAvailable: available,
+    Buffers: buffers,
+    Cached: cached - buffers,
+    SwapCached: 0,
+    SwapTotal: swap,
+    SwapFree: swap,
+  };
+  return Object.entries(rows)
+    .map(([name, size]) => `${`${name}:`.padEnd(15)}${String(size).padStart(9)} kB\n`)
+    .join('');
+}
+
 /** System-wide /proc files whose contents change constantly. */
 const systemProcFiles: Readonly<Record<string, (proc: ProcFilesystem) => string>> = {
   loadavg({ kernel, pids }) {
@@ -225,6 +244,7 @@ const systemProcFiles: Readonly<Record<string, (proc: ProcFilesystem) => string>
     const load = kernel.load().map((each) => each.toFixed(2));
     return `${load.join(' ')} 1/${all.length} ${Math.max(...all)}\n`;
   },
+  meminfo: formatMeminfo,
   uptime({ kernel: { bootedAt, cores, busy }, now }) {
     const up = (now - bootedAt) / 1000;
     return `${up.toFixed(2)} ${(up * Math.max(0, cores - busy())).toFixed(2)}\n`;
@@ -301,7 +321,12 @@ function getProcessDetails(host: HostState, process: HostProcess): ProcessDetail
 }
 
 /** Builds a host's /proc. Without a `reader`, /proc/self is PID 1. */
-export function createHostProcFilesystem(host: HostState, now: Instant, reader?: ProcReader): ProcFilesystem {
+export function createHostProcFilesystem(
+  host: HostState,
+  now: Instant,
+  reader?: ProcReader,
+  measured?: ContainerUsageLookup,
+): ProcFilesystem {
   let all: HostProcess[] | undefined;
   const session = (): HostProcess[] => {
     if (!reader) return [];
@@ -316,7 +341,7 @@ export function createHostProcFilesystem(host: HostState, now: Instant, reader?:
   return {
     now,
     self: reader?.pid ?? 1,
-    kernel: getKernelInfo(host, now),
+    kernel: getKernelInfo(host, now, measured),
     pids: () => processes().map(({ pid }) => pid),
     process(pid) {
       const found = processes().find((each) => each.pid === pid);

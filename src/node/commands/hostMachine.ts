@@ -34,7 +34,7 @@ import {
 } from './commandEnvironment.ts';
 import { createHostNetworkEnvironment } from './hostNetwork.ts';
 import { isPreinstalled, packagesProviding } from './packages/debian.ts';
-import { createHostSystem } from './system.ts';
+import { createHostSystem, createUsageLookup } from './system.ts';
 import { caBundlePath } from './updateCaCertificates.ts';
 
 const clients = ['kubectl', 'helm', 'etcdctl', 'etcdutl'];
@@ -137,7 +137,12 @@ export class SimulatedHostMachine implements HostMachine {
       const environment = Object.entries(buildLoginEnvironment(this)).map(([name, value]) => `${name}=${value}`);
       this.seen = {
         host,
-        proc: createHostProcFilesystem(host, now, { pid: firstShellPid, user, argv: this.parentArgv, environment }),
+        proc: createHostProcFilesystem(
+          host,
+          now,
+          { pid: firstShellPid, user, argv: this.parentArgv, environment },
+          createUsageLookup(this),
+        ),
       };
     }
     return this.seen.proc;

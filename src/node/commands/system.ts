@@ -24,7 +24,7 @@ import {
 import type { HostMachine } from './commandEnvironment.ts';
 
 /** Returns a lookup of container resource usage. The container runtime is queried once, on first use. */
-function createUsageLookup({ environment, hostname }: HostMachine): ContainerUsageLookup {
+export function createUsageLookup({ environment, hostname }: HostMachine): ContainerUsageLookup {
   let uses: Map<string, ReturnType<ContainerUsageLookup>> | undefined;
   return (run) => {
     uses ??= new Map(

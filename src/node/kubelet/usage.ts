@@ -4,7 +4,7 @@ import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import type { Container, Pod, PodSpec } from '#kubernetes/apis/types.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { getOwn } from '#lib/json.ts';
-import { type ContainerUsageLookup, type HostPod, nodeNameOf } from '#linux/host/index.ts';
+import { type ContainerUsageLookup, type HostPod, nodeNameOf, systemMemoryBytes } from '#linux/host/index.ts';
 import { computeProgramUsage, type ProgramUsage } from '../containers/index.ts';
 import { allContainers, createPodSyncContext, ifReachable, isRunning, type PodSyncContext } from './podSyncContext.ts';
 import { buildProgramStart, predictProgram } from './programs.ts';
@@ -25,7 +25,7 @@ export interface NodeUsage {
 }
 
 /** The usage of the host itself: the system, the runtime and the kubelet. */
-const system: ProgramUsage = { cpu: 38_000_000, memory: 420 * 1_048_576 };
+const system: ProgramUsage = { cpu: 38_000_000, memory: systemMemoryBytes };
 
 type UsageDeps = Pick<PodSyncContext, 'host' | 'context' | 'now'>;
 /** Returns the requests per second that reach an IP address. */

@@ -157,8 +157,8 @@ it('reports load and mounts', async () => {
 top - 10:00:00 up  1:16,  1 user,  load average: 0.06, 0.05, 0.05
 Tasks:  23 total,   1 running,  22 sleeping,   0 stopped,   0 zombie
 %Cpu(s):  1.2 us,  0.6 sy,  0.0 ni, 98.1 id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st 
-MiB Mem :   3931.8 total,   1769.3 free,    747.0 used,   1415.4 buff/cache     
-MiB Swap:      0.0 total,      0.0 free,      0.0 used.   3184.7 avail Mem 
+MiB Mem :   3931.8 total,   2010.2 free,    506.1 used,   1415.4 buff/cache     
+MiB Swap:      0.0 total,      0.0 free,      0.0 used.   3425.7 avail Mem 
 
     PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND
     162 root      20   0 2068480  92047  55228 S   1.8   2.3   1:22.62 kubelet
@@ -166,8 +166,8 @@ MiB Swap:      0.0 total,      0.0 free,      0.0 used.   3184.7 avail Mem
 root@node02:~# vmstat 1 2
 procs -----------memory---------- ---swap-- -----io---- -system-- ------cpu-----
  r  b   swpd   free   buff  cache   si   so    bi    bo   in   cs us sy id wa st
- 1  0      0 1811758 144941 1304465    0    0     4    38  450  900  1  1 98  0  0
- 1  0      0 1811758 144941 1304465    0    0     4    38  450  900  1  1 98  0  0
+ 1  0      0 2058475 144941 1304465    0    0     4    38  450  900  1  1 98  0  0
+ 1  0      0 2058475 144941 1304465    0    0     4    38  450  900  1  1 98  0  0
 root@node02:~# mount -t ext4
 /dev/vda1 on / type ext4 (rw,relatime,discard,errors=remount-ro)
 root@node02:~# findmnt /run; findmnt -no SOURCE /

@@ -1,7 +1,7 @@
 // Tests the tools that hosts and containers share, run in a container: which data is the container's and which is the
 // node's.
 import { expect, it } from 'vitest';
-import { getKernelInfo, readFile } from '#linux/host/index.ts';
+import { getKernelInfo } from '#linux/host/index.ts';
 import { expectMasked } from '../../masks.ts';
 import { createKubectlTerminal } from './clusterSession.ts';
 
@@ -71,7 +71,7 @@ PID   USER     COMMAND          SIZE
     1 root     sleep            <n>
    37 root     ps               4429
 $ exec small -- top -bn1
-Mem: 2214370K used, 1811758K free, 4026K shrd, 144941K buff, 1304465K cached
+Mem: 1984693K used, 2041435K free, 4026K shrd, 144941K buff, 1304465K cached
 CPU:   1% usr   1% sys   0% nic  98% idle   0% io   0% irq   0% sirq
 Load average: 0.06 0.06 0.05 1/2 37
   PID  PPID USER     STAT   VSZ %VSZ %CPU COMMAND
@@ -79,7 +79,7 @@ Load average: 0.06 0.06 0.05 1/2 37
    37     0 root     R     6656   0%   0% top -bn1
 $ exec small -- free -m
               total        used        free      shared  buff/cache   available
-Mem:           3931         747        1769           3        1415        3184
+Mem:           3931         522        1993           3        1415        3409
 Swap:             0           0           0
 $ exec small -- df -h / /mem
 Filesystem                Size      Used Available Use% Mounted on
@@ -140,7 +140,7 @@ $ exec web -c beside -- ps
     235 ?        00:00:00 ps
 $ exec web -c beside -- free -h
                total        used        free      shared  buff/cache   available
-Mem:           3.8Gi       747Mi       1.7Gi       3.9Mi       1.4Gi       3.1Gi
+Mem:           3.8Gi       523Mi       1.9Gi       3.9Mi       1.4Gi       3.3Gi
 Swap:             0B          0B          0B
 $ exec web -c beside -- df -h /etc/hosts
 Filesystem      Size  Used Avail Use% Mounted on
@@ -214,8 +214,8 @@ it('a signal reaches the other containers of a Pod with a shared process namespa
 
 it('memory, load and uptime are those of the node', () => {
   const host = cluster.state.hosts.find(({ name }) => name === 'node01') as (typeof cluster.state.hosts)[number];
-  expect(type('exec small -- cat /proc/meminfo')).toBe(readFile(host, '/proc/meminfo'));
-  const { bootedAt, load } = getKernelInfo(host, cluster.now);
+  const { bootedAt, load, memory } = getKernelInfo(host, cluster.now);
+  expect(type('exec small -- head -n 1 /proc/meminfo')).toBe(`MemTotal:        ${memory.total} kB\n`);
   const [, hours, minutes, now] = /up\s+(\d+):(\d+),.*load average: (\S+),/.exec(type('exec small -- uptime')) ?? [];
   expect(Number(hours) * 60 + Number(minutes)).toBe(Math.floor((cluster.now - bootedAt) / 60_000));
   expect(Number(now)).toBeCloseTo(load()[0], 1);

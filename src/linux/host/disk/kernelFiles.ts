@@ -1,7 +1,7 @@
 // Kernel-provided files: /dev and the commonly inspected parts of /proc and /sys. Per-process directories are in
 // processFiles.ts.
 import { textBefore } from '#lib/strings.ts';
-import { getMemoryStats, parseKibibytes, swapAreaKiB } from '../memory.ts';
+import { parseKibibytes, swapAreaKiB } from '../memory.ts';
 import type { HostFile, HostState } from '../state.ts';
 import { type BaseFileSource, deviceFile, directoryEntry, symlinkFile, textFile } from './tree.ts';
 
@@ -43,23 +43,6 @@ function processor(index: number, all: number): string {
 const cpuinfo = ({ facts }: HostState): string =>
   Array.from({ length: Number(facts.cpu) }, (_, i) => processor(i, Number(facts.cpu))).join('');
 
-function meminfo(host: HostState): string {
-  const { total, free, available, buffers, cached, swap } = getMemoryStats(host);
-  const rows = {
-    MemTotal: total,
-    MemFree: free,
-    MemAvailable: available,
-    Buffers: buffers,
-    Cached: cached - buffers,
-    SwapCached: 0,
-    SwapTotal: swap,
-    SwapFree: swap,
-  };
-  return Object.entries(rows)
-    .map(([name, size]) => `${`${name}:`.padEnd(15)}${String(size).padStart(9)} kB\n`)
-    .join('');
-}
-
 const swaps = (host: HostState): string =>
   `Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n${(host.kernel?.swaps ?? []).map((area, i) => `${area.padEnd(40)}${area.startsWith('/dev/') ? 'partition' : 'file\t'}\t${swapAreaKiB(host, area)}\t\t0\t\t${-2 - i}\n`).join('')}`;
 
@@ -73,7 +56,6 @@ export const kernelFiles: Readonly<Record<string, BaseFileSource>> = {
     'nodev\tsysfs\nnodev\ttmpfs\nnodev\tproc\nnodev\tcgroup2\nnodev\tdevpts\n\text4\nnodev\toverlay\n',
     readOnlyMode,
   ),
-  '/proc/meminfo': dynamicFile(meminfo),
   '/proc/modules': dynamicFile(({ kernel }) =>
     (kernel?.modules ?? []).map((name) => `${name} 36864 0 - Live 0x0000000000000000\n`).join(''),
   ),
