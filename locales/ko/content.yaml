@@ -695,7 +695,7 @@ faults:
   max-pods: kubelet이 허용하는 파드 수가 너무 적음
   node-resolver: 노드의 DNS 서버가 응답하지 않음
   overlay-blocked: 방화벽 규칙이 오버레이 네트워크의 트래픽을 차단함
-  reserved-memory: kubelet이 노드의 용량보다 많은 메모리를 예약함
+  reserved-memory: kubelet의 메모리 예약 단위가 잘못됨
   swap-enabled: 노드에 스왑이 활성화됨
   egress-dns: 이그레스 정책이 DNS를 허용하지 않음
   ingress-denied: 네트워크폴리시가 파드를 격리하고, 클라이언트를 허용하는 정책이 없음

@@ -101,6 +101,8 @@ undefinedEntry: Context {context} names the {field} {name}, but {path} defines o
 undefinedEntryWithoutDefined: Context {context} names the {field} {name}, but {path} defines no {field}.
 duplicate: "Both {ignored} and {used} in {directory} define the static Pod {name}."
 overridden: "The kubelet reads files with any extension, and runs {used} instead of {ignored}, so move one of them out of {directory}."
+etcdRunning: 'The etcd container has been running since before {directory} was moved or replaced.'
+earlierData: 'etcd still uses the earlier data, and not what is in {directory} now. Restart it, for example by moving its manifest out of /etc/kubernetes/manifests and back.'
 alarm: 'etcd has raised the alarm NOSPACE.'
 quotaExceeded: 'The etcd database has exceeded its quota, so etcd refuses writes until the alarm is cleared. Compact and defragment the database, or raise the quota, and then run `etcdctl alarm disarm`.'
 etcdDatabase: 'the etcd database'

@@ -12,6 +12,7 @@ invalidFile: "{program} cannot use {path}: {error}"
 noFile: "{path} does not exist on {host}."
 missingFile: "{setting} refers to {path}, which does not exist."
 exitsAtStart: "{unit} exits with an error at every start."
+sandboxMemory: A memory limit of {limit} is too low even for the container runtime, which is killed when it creates the Pod's sandbox.
 reservation: The kubelet is configured to reserve more {resource} than {host} has.
 flagsFails: The kubelet exits because it rejects one of its settings.
 configFails: The kubelet exits because it cannot load its configuration file.

@@ -101,6 +101,8 @@ undefinedEntry: 컨텍스트 {context}의 {field} 값은 {name}이지만 {path}�
 undefinedEntryWithoutDefined: 컨텍스트 {context}의 {field} 값은 {name}이지만 {path}에는 정의된 {field} 항목이 없습니다.
 duplicate: "{directory}의 {ignored}와(과) {used}이(가) 모두 스태틱 파드 {name}을(를) 정의합니다."
 overridden: "kubelet은 확장자와 관계없이 파일을 읽으며 {ignored} 대신 {used}을(를) 실행하므로, 둘 중 하나를 {directory} 밖으로 옮기세요."
+etcdRunning: 'etcd 컨테이너는 {directory} 디렉터리를 옮기거나 교체하기 전부터 실행 중입니다.'
+earlierData: 'etcd는 지금 {directory} 디렉터리에 있는 데이터가 아니라 이전 데이터를 계속 사용합니다. 매니페스트를 /etc/kubernetes/manifests 밖으로 옮겼다가 되돌리는 등의 방법으로 etcd를 재시작하세요.'
 alarm: 'etcd가 NOSPACE 알람을 발생시켰습니다.'
 quotaExceeded: 'etcd 데이터베이스가 할당량을 초과하여 알람을 해제할 때까지 쓰기가 거부됩니다. 데이터베이스를 압축하고 조각 모음하거나 할당량을 늘린 뒤 `etcdctl alarm disarm`을 실행하세요.'
 etcdDatabase: 'etcd 데이터베이스'

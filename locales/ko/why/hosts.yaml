@@ -12,6 +12,7 @@ invalidFile: "{program}이(가) {path}을(를) 사용할 수 없습니다: {erro
 noFile: "{host}에 {path}이(가) 없습니다."
 missingFile: "{setting}이(가) 참조하는 {path}이(가) 없습니다."
 exitsAtStart: "{unit}이(가) 시작할 때마다 오류로 종료됩니다."
+sandboxMemory: 메모리 제한({limit})이 너무 낮아 컨테이너 런타임이 파드의 샌드박스를 만들다가 강제 종료됩니다.
 reservation: kubelet이 {host}의 용량보다 많은 {resource}을(를) 예약하도록 설정되어 있습니다.
 flagsFails: kubelet이 설정 중 하나를 거부하고 종료됩니다.
 configFails: kubelet이 설정 파일을 로드하지 못해 종료됩니다.

@@ -1,6 +1,9 @@
 // The reasons that creating a Pod sandbox can fail: a spec that the kubelet cannot honor, or a feature or image that
 // the runtime lacks.
+import { podResources } from '#kubernetes/apis/quota.ts';
+import type { PodSpec } from '#kubernetes/apis/types.ts';
 import { lookUpImage } from '../containers/index.ts';
+import { runcFailurePrefix } from '../containers/start.ts';
 import { findTaskError, getContainerdConfig, getRuntimeHandlerError } from '../runtime/index.ts';
 import { hasImage, storeImage } from './images.ts';
 import { findResolverFileError, validatePodHostname } from './kubeletFiles.ts';
@@ -40,6 +43,23 @@ function sandboxTaskError({ host }: PodSyncContext, sandbox: string): string | u
   return error && `rpc error: code = Unknown desc = failed to start sandbox ${JSON.stringify(sandbox)}: ${error}`;
 }
 
+/** With less, runc is killed whenever it starts a sandbox on a real node. */
+const minSandboxBytes = 4 * 1024 ** 2;
+
+/** The sandbox runs in the Pod's cgroup, which has a limit only if the Pod or each of its containers has one. */
+export function isMemoryTooLowForSandbox(spec: PodSpec): boolean {
+  const isLimited = ({ resources }: Pick<PodSpec, 'resources'>): boolean => resources?.limits?.memory !== undefined;
+  if (!isLimited(spec) && ![...(spec.initContainers ?? []), ...spec.containers].every(isLimited)) return false;
+
+  const bytes = podResources({ spec }, 'limits').get('memory')?.asNumber() ?? 0;
+  return bytes > 0 && bytes < minSandboxBytes;
+}
+
+const memoryError = ({ spec }: PodSyncContext): string | undefined =>
+  isMemoryTooLowForSandbox(spec)
+    ? `rpc error: code = Unknown desc = ${runcFailurePrefix}container init was OOM-killed (memory limit too low?): unknown`
+    : undefined;
+
 /** The error for creating the Pod's sandbox with the ID `sandbox`, or undefined if it can be created. */
 export const findSandboxError = (sync: PodSyncContext, sandbox: string): string | undefined =>
   validatePodHostname(sync) ??
@@ -49,4 +69,5 @@ export const findSandboxError = (sync: PodSyncContext, sandbox: string): string 
       userNamespaceError(sync) ??
       runtimeClassError(sync, sandbox) ??
       sandboxImageError(sync, sandbox) ??
-      sandboxTaskError(sync, sandbox)));
+      sandboxTaskError(sync, sandbox) ??
+      memoryError(sync)));

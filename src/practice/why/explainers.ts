@@ -6,6 +6,7 @@ import { explainApiServer, findApiFailure } from './hosts/apiServer.ts';
 import { explainComponent } from './hosts/components.ts';
 import { explainEtcdAlarm, findAlarmFailure, listAlarmSymptoms } from './hosts/etcdAlarm.ts';
 import { explainEtcdDialError, findEtcdDialError } from './hosts/etcdClient.ts';
+import { explainReplacedData, listReplacedDataSymptoms } from './hosts/etcdData.ts';
 import { explainApiService, explainKubeletApi, findProxyFailure } from './hosts/kubeletApi.ts';
 import { explainNode } from './hosts/node.ts';
 import { explainAgent, explainProgram } from './hosts/program.ts';
@@ -77,6 +78,7 @@ export const explainers: { readonly [Kind in QuestionKind]?: Explainer<Kind> } =
   refusal: explainRefusedRequest,
   agent: explainAgent,
   etcdAlarm: explainEtcdAlarm,
+  etcdData: explainReplacedData,
   apiServer: explainApiServer,
   kubeletApi: explainKubeletApi,
   apiService: explainApiService,
@@ -99,6 +101,7 @@ const symptomFinders: readonly ((context: WhyContext) => Symptom[])[] = [
   // Hosts and the control plane
   listAlarmSymptoms,
   listHostSymptoms,
+  listReplacedDataSymptoms,
   listRefusalSymptoms,
   // Workloads and storage
   listUnhealthyWorkloads,

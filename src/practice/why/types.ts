@@ -110,6 +110,7 @@ interface Subjects {
   status: { object: KubeObject };
   /** Why does etcd on this host refuse writes? */
   etcdAlarm: { host: string };
+  etcdData: { host: string; directory: string };
   /** Why is this request forbidden? `pod` has sent it. */
   access: { attributes: AuthorizationAttributes; pod?: Pod };
   /** Why does the API server respond to this request with an error? */

@@ -12,7 +12,8 @@ apply(
   [
     pod('enough', `image: mysql, ${password}, ${limit('512Mi')}`),
     pod('little', `image: mysql, ${password}, ${limit('64Mi')}`),
-    pod('nothing', `image: nginx, ${limit('2Mi')}`),
+    // Without a container that has no limit, the sandbox would be killed first.
+    pod('nothing', `image: nginx, ${limit('2Mi')}}, {name: b, image: busybox`),
     pod('read-only', 'image: httpd, securityContext: {readOnlyRootFilesystem: true}'),
     pod('somebody', 'image: httpd, securityContext: {runAsUser: 1000}'),
   ].join(''),

@@ -77,6 +77,15 @@ const rare: Readonly<Record<string, Failure>> = {
     'service/web',
   ],
   'a full etcd': [fillEtcd, '-- kubectl create ns b'],
+  'a restore under a running etcd': [
+    `ssh controlplane 'cd /etc/kubernetes/pki/etcd; sudo etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /opt/saved.db'
+    ssh controlplane 'sudo mv /var/lib/etcd /var/lib/etcd.old; sudo etcdutl snapshot restore /opt/saved.db --data-dir /var/lib/etcd'`,
+    '',
+  ],
+  'a reservation beyond the capacity': [
+    `ssh node01 "echo 'systemReserved: {memory: 256Gi}' | sudo tee -a /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet"; sleep 60`,
+    'node/node01',
+  ],
   'a deleted Node by name': ['kubectl delete node node02', 'node/node02'],
   'a class without a controller': [
     object(gatewayApi, 'GatewayClass', 'spec: {controllerName: example.com/other}') + gateway('web'),

@@ -72,7 +72,8 @@ const mistakes: Readonly<Record<string, readonly [setup: string, args: string]>>
     '',
   ],
   'a database without a password': ['kubectl run db --image=mysql:8.4', ''],
-  'a low memory limit': [pod('resources: {limits: {memory: 2Mi}}'), ''],
+  'a low memory limit': [pod('resources: {limits: {memory: 5Mi}}'), ''],
+  'a memory limit that is too low for the sandbox': [pod('resources: {limits: {memory: 2Mi}}'), ''],
   'a memory limit in thousandths of a byte': [pod('resources: {limits: {memory: 128m}}'), ''],
   'a static Pod in the wrong directory': [staticPod('/etc/kubernetes/manifest'), '-- kubectl get pod web-node01'],
   'a static Pod path with a space': [

@@ -2,7 +2,7 @@
 id: reserved-memory
 layer: node
 skills: [kubelet, node-health]
-title: The kubelet reserves more memory than the node has
+title: The kubelet's memory reservation has an invalid unit
 symptom: node
 observed: {as: node-not-ready, subject: __NODE__}
 passage: kubelet#overview
@@ -10,11 +10,11 @@ changes: [kubelet]
 inject:
   - host: __NODE__
     run: |
-      echo 'systemReserved: {memory: 256Gi}' >> /var/lib/kubelet/config.yaml
+      echo 'systemReserved: {memory: 256MB}' >> /var/lib/kubelet/config.yaml
       systemctl restart kubelet
 evidence:
   run: ssh __NODE__ sudo journalctl -u kubelet -n 5 --no-pager
-  pattern: invalid Node Allocatable configuration
+  pattern: system-reserved value failed to parse
   isError: true
 investigation: |
   # Read the Ready condition
@@ -28,19 +28,19 @@ investigation: |
   #> (Active: activating .*?\))
 
   # Read the kubelet's journal
-  # The reservation exceeds the memory of the node.
+  # The kubelet cannot parse the memory that it reserves for the system.
   ssh __NODE__ sudo journalctl -u kubelet -n 10 --no-pager
-  #> (invalid Node Allocatable configuration.*? has a reservation).*(Expected capacity >= reservation)
+  #> (--system-reserved value failed to parse: failed to parse quantity \S+)
 
   # Find the setting
-  # `Gi` was written for `Mi`.
+  # `MB` is not a unit of Kubernetes, which has `M` and `Mi`.
   ssh __NODE__ sudo grep Reserved /var/lib/kubelet/config.yaml
 repair: |
   # Correct the unit
   # The kubelet reads its settings only at startup, so restart it.
-  ssh __NODE__ sudo sed -i s/256Gi/256Mi/ /var/lib/kubelet/config.yaml
+  ssh __NODE__ sudo sed -i s/256MB/256Mi/ /var/lib/kubelet/config.yaml
   ssh __NODE__ sudo systemctl restart kubelet
   kubectl wait --for=condition=Ready node/__NODE__ --timeout=2m
 explanation: >-
-  The kubelet exits because `systemReserved` is 256Gi instead of 256Mi, which is more than the node's capacity. On a real
-  cluster, the node can stay Ready, because the kubelet renews its Lease each time before it exits.
+  The kubelet exits because `systemReserved` is 256MB, which is not a valid quantity. Memory takes suffixes such as `Mi` and
+  `M`, without a `B`.

@@ -14,20 +14,20 @@ inject:
     kubectl delete -n __NS__ $old --wait=false
 evidence:
   run: kubectl describe pods -n __NS__ -l app=__TIER__
-  pattern: OOMKilled|OOM-killed
+  pattern: OOM-killed
   isError: true
 investigation: |
   # List the Pods
-  # `__TIER__` is crashing.
+  # `__TIER__` does not start.
   kubectl get pods -n __NS__
   #> (READY|STATUS)
-  #> CrashLoopBackOff|OOMKilled|Error
+  #> ContainerCreating|Init:
 
   # Describe the Pod
-  # The container exceeds its memory limit.
-  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ | grep -E 'CrashLoopBackOff|OOMKilled|Error' | tail -1 | cut -d ' ' -f 1)
+  # The container runtime exceeds the memory limit while it creates the Pod's sandbox.
+  pod=$(kubectl get pods -n __NS__ -l app=__TIER__ | grep -E 'ContainerCreating|Init:' | tail -1 | cut -d ' ' -f 1)
   kubectl describe pod $pod -n __NS__
-  #> OOMKilled|OOM-killed|memory: +2Mi|^ +(?:Last State|Limits|Requests):
+  #> container init was OOM-killed \(memory limit too low\?\)|memory: +2Mi|^ +(?:Limits|Requests):
 repair: |
   # Give the container enough memory
   # nginx needs a few MiB, so these values leave a margin.
@@ -36,6 +36,5 @@ candidates:
   delete-field:
     wrong: A container without a limit can use all memory of its node.
 explanation: >-
-  The kernel kills the container as soon as it exceeds 2Mi, so the logs show no error. Raise the limit instead of
-  removing it. On a real node, a limit this low can already kill the Pod's sandbox. The Pod then stays in
-  `ContainerCreating`, and its Events report `container init was OOM-killed`.
+  With a limit of 2Mi, the kernel kills the container runtime while it creates the Pod's sandbox. The Pod stays in
+  `ContainerCreating` and has no logs, so only its Events show the cause. Raise the limit instead of removing it.

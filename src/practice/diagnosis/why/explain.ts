@@ -10,6 +10,7 @@ import { deepEqual } from '#lib/json.ts';
 import { findCommandFailure, listSymptoms } from '../../why/explainers.ts';
 import { listAlarmSymptoms } from '../../why/hosts/etcdAlarm.ts';
 import { findEtcdDialError } from '../../why/hosts/etcdClient.ts';
+import { listReplacedDataSymptoms } from '../../why/hosts/etcdData.ts';
 import { explainMissingMirrorPod } from '../../why/hosts/missingMirror.ts';
 import { listRefusalSymptoms } from '../../why/hosts/refusals.ts';
 import { listHostSymptoms } from '../../why/hosts/symptoms.ts';
@@ -134,7 +135,7 @@ function askAboutObject(state: ClusterState, { type, name, namespace }: ObjectNa
 function followHostSymptom(subject: string, context: WhyContext): Chain | undefined {
   const symptoms = subject.startsWith('node/')
     ? listHostSymptoms(context)
-    : [...listAlarmSymptoms(context), ...listRefusalSymptoms(context)];
+    : [...listAlarmSymptoms(context), ...listReplacedDataSymptoms(context), ...listRefusalSymptoms(context)];
   const question = symptoms.find((each) => each.subject === subject)?.question;
   return question && followChain(question, context);
 }

@@ -8,11 +8,12 @@ import { findResolverFileError } from '#node/kubelet/kubeletFiles.ts';
 import { setUpPodNetwork } from '#node/kubelet/podNetwork.ts';
 import { allContainers } from '#node/kubelet/podSyncContext.ts';
 import { resolveImageFromHost } from '#node/kubelet/registryConnection.ts';
+import { isMemoryTooLowForSandbox } from '#node/kubelet/sandboxErrors.ts';
 import { cniConfigDirectory, getActiveCniConfigPath, listCniConfigFiles } from '#node/runtime/cni.ts';
 import { getContainerdConfig } from '#node/runtime/configuration.ts';
 import { findTaskError } from '#node/runtime/executables.ts';
 import { findLimitCause } from '../limits.ts';
-import { describeStep, withSteps } from '../objects.ts';
+import { containerField, describeStep, locatePodField, withSteps } from '../objects.ts';
 import { printingError, sentence, step } from '../steps.ts';
 import type { Answer, Step, WhyContext } from '../types.ts';
 import { createKubeletContext, showJournal } from './containers.ts';
@@ -134,6 +135,17 @@ function explainNetworkSetup(host: HostState, context: WhyContext): [string, Ans
   return ['subnet.env', { steps: [], next: { about: 'agent', name: 'flannel', node: nodeNameOf(host) } }];
 }
 
+function explainLowMemory(pod: Pod, context: WhyContext): Answer {
+  const container = pod.spec.resources?.limits?.memory === undefined ? pod.spec.containers[0] : undefined;
+  const limit = String((container ?? pod.spec).resources?.limits?.memory);
+  const field = `${container ? `${containerField(pod, container)}.` : ''}resources.limits.memory`;
+  const text =
+    container && limit.endsWith('m')
+      ? sentence('exits.milliBytes', { container: container.name, limit })
+      : sentence('hosts.sandboxMemory', { limit });
+  return { steps: [], cause: { text, where: [locatePodField(pod, field, context)] } };
+}
+
 /** Returns a part of the runtime's error, and its explanation. */
 function explainSandboxError(host: HostState, pod: Pod, context: WhyContext): [string, Answer] | undefined {
   const resolverError = findResolverFileError(host);
@@ -177,6 +189,7 @@ function explainSandboxError(host: HostState, pod: Pod, context: WhyContext): [s
       },
     ];
   }
+  if (isMemoryTooLowForSandbox(pod.spec)) return ['OOM-killed', explainLowMemory(pod, context)];
   return pod.spec.hostNetwork || !getActiveCniConfigPath(host, context.cluster.now)
     ? undefined
     : explainNetworkSetup(host, context);

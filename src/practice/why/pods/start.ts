@@ -60,7 +60,8 @@ function explainImage(sync: PodSyncContext, container: Container, at: ContainerL
   if (imagePullPolicy === 'Never')
     return hasImage(sync, image.name) ? { steps: [] } : blame('neverPull', at('imagePullPolicy'), at('image'));
 
-  const notice = context.cluster.state.isSandbox && findImageNotice(text, true);
+  const { isSandbox, setupImages } = context.cluster.state;
+  const notice = (isSandbox || !explainMissingImage(text)) && findImageNotice(text, { isSandbox, setupImages });
   const limit = notice && findLimitCause([notice]);
   if (limit) return { steps: [], cause: { ...limit, where: [at('image')] } };
   if ('error' in image) {
