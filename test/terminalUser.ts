@@ -39,12 +39,14 @@ export class TerminalDriver {
   /** Types a line and returns the prompt, the line and its output. */
   async type(
     line: string,
-    { typed = [] as string[], interruptAfter = Number.POSITIVE_INFINITY } = {},
+    { typed = [] as string[], interruptAfter = Number.POSITIVE_INFINITY, withNotices = false } = {},
   ): Promise<string> {
     let screen = `${this.terminal.prompt}${line}\n`;
-    const program = this.terminal.run(line, (text) => {
+    const write = (text: string) => {
       screen += text;
-    });
+    };
+    const command = this.terminal.run(line, write);
+    const program = withNotices ? this.terminal.thenReportSettings(command, write) : command;
     const lines = [...typed];
     let step = program.next();
     for (let waits = 0; !step.done; waits += 1) {

@@ -143,6 +143,7 @@ export function createClusterComponents(
       seed,
       sleeps,
       isSandbox: () => state.isSandbox === true,
+      setupImages: () => state.setupImages,
       hasPlaceholders: () => usesPlaceholders(state),
       reportRanking: (ranking: NodeRanking) => recordObservation(state, { ranking }),
       recorder: new EventRecorder(recorded),

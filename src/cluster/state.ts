@@ -124,6 +124,8 @@ export interface ClusterState {
   isSandbox?: true;
   /** The cluster is a new sandbox, in which the user has changed nothing. */
   isUntouched?: true;
+  /** Set once a task's setup has ended: the images that it named. An unknown one may be its fault. */
+  setupImages?: string[];
   /** The user has turned placeholders on. */
   hasPlaceholders?: true;
 }

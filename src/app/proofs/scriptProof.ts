@@ -1,5 +1,6 @@
 // Runs one of a lab's scripts in simulated time, and compares its score with the one that such a script must get.
 
+import { recordFileNotices } from '#cluster/fileNotices.ts';
 import { listNotices } from '#cluster/notices.ts';
 import { checkStatusOf, isQuickCheck, type Lab, type LabScore } from '#practice/labs/index.ts';
 import type { BrokenItem } from '#practice/labs/lab.ts';
@@ -151,6 +152,7 @@ export function proveScript(
     if (images.length > 0)
       return { name, points, passed: false, expected: 'images that can be pulled', details: images, failedChecks };
 
+    recordFileNotices(run.cluster.state);
     const unexpected = isSolution ? stderr.filter((line) => !expectedStderr.test(line)) : [];
     const warnings = [
       ...unexpected.map((line) => `printed on standard error: ${line}`),

@@ -5,7 +5,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import { toYaml } from '#lib/yaml/yaml.ts';
 import { symlinkFile } from '#linux/host/disk/tree.ts';
 import type { HostFile } from '#linux/host/index.ts';
-import { serializeKubeletConfiguration } from '#node/commands/kubeadm/phases/componentConfigs.ts';
+import { kubeletConfiguration, resolverSetting } from '#node/commands/kubeadm/phases/componentConfigs.ts';
 import { controlPlaneUrlOf, localApiServerUrl } from '#node/commands/kubeadm/phases/configuration.ts';
 import { kubeconfigServerUrlOf, kubeconfigs } from '#node/commands/kubeadm/phases/kubeconfigs.ts';
 import {
@@ -114,10 +114,7 @@ function buildKubeletFiles(profile: ClusterProfile, node: ProfileNode, pki: Pki,
     ...filesOfKubelet(),
     [`${own}/actuated_pods_state`]: createPrivateFile('{"data":"{}","checksum":1119985641}'),
     [`${own}/config.yaml`]: createFileEntry(
-      serializeKubeletConfiguration(config.cluster).replace(
-        'containerRuntimeEndpoint: ""',
-        `containerRuntimeEndpoint: ${endpoint}`,
-      ),
+      toYaml({ ...kubeletConfiguration(config.cluster), ...resolverSetting, containerRuntimeEndpoint: endpoint }),
     ),
     [`${own}/instance-config.yaml`]: createFileEntry(`containerRuntimeEndpoint: "${endpoint}"\n`),
     [`${own}/kubeadm-flags.env`]: createFileEntry('KUBELET_KUBEADM_ARGS=""\n'),

@@ -3,6 +3,7 @@ import { getOwn, type Json } from '#lib/json.ts';
 import { formatLimitNotice } from '#lib/unsimulated/index.ts';
 import { listAnnotationNotices } from '#lib/unsimulated/ingressAnnotations.ts';
 import { podSpecPath } from '../apis/podSpecs.ts';
+import { listCertManagerNotices } from './certManagerNotices.ts';
 import type { ApiServerState } from './context.ts';
 
 const containersOf = ({ containers, initContainers }: Json): Json[] => [
@@ -36,7 +37,8 @@ function listUnsupportedFields(resource: string, object: Json): string[] {
 export function recordFieldNotices(state: ApiServerState, resource: string, object: Json): void {
   const notices = [
     ...listUnsupportedFields(resource, object).map((subject) => formatLimitNotice(subject)),
-    ...(object.kind === 'Ingress' ? listAnnotationNotices(object.metadata.annotations ?? {}) : []),
+    ...listCertManagerNotices(resource, object),
+    ...(resource === 'ingresses.networking.k8s.io' ? listAnnotationNotices(object.metadata.annotations ?? {}) : []),
   ];
   for (const notice of notices.map((line) => line.trimEnd()))
     if (!state.notices?.includes(notice)) state.notices = [...(state.notices ?? []), notice];

@@ -92,6 +92,8 @@ export interface ComponentContext {
   shouldYield?(): boolean;
   /** Whether the user is working without a task or a tutorial. */
   isSandbox?(): boolean;
+  /** See `ClusterState.setupImages`. */
+  setupImages?(): readonly string[] | undefined;
   /** Whether an image that is not simulated gets a placeholder. */
   hasPlaceholders?(): boolean;
   /** Reports a decision of the scheduler to observers. */

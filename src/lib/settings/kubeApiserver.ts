@@ -1,5 +1,6 @@
 // The settings of kube-apiserver.
-import { diagnosticFlags, isIpAddress, type SettingsDeclaration } from './declaration.ts';
+import { parseIpAddress } from '../formats/ip.ts';
+import { diagnosticFlags, type SettingsDeclaration } from './declaration.ts';
 
 export const kubeApiserverSettings = {
   simulated: [
@@ -73,7 +74,8 @@ export const kubeApiserverSettings = {
   supportedValues: {
     // Only the tokens of the first issuer are accepted.
     '--service-account-issuer': /^[^,]*$/,
-    '--advertise-address': isIpAddress,
+    // A real API server exits, because the Service kubernetes cannot have such an endpoint.
+    '--advertise-address': (value) => parseIpAddress(value) !== undefined && !/^(127\.|169\.254\.|::1$)/.test(value),
     '--allow-privileged': 'true',
     '--kubelet-preferred-address-types': /^InternalIP\b/,
     // Requests take no time, so only those that wait for etcd can time out.

@@ -177,5 +177,5 @@ export const kubeletSettings = {
     '--eviction-hard': /^(pid\.|containerfs\.|\w+\.inodesFree(?!<[0-5]%))/,
     evictionHard: /^(pid\.|containerfs\.|\w+\.inodesFree(?!=[0-5]%))/,
   },
-  assumed: ['rotateCertificates'],
+  assumed: ['resolvConf', 'rotateCertificates'],
 } as const satisfies SettingsDeclaration;

@@ -46,7 +46,7 @@ export const formatSandboxImageNotice = (reference: string): string =>
     'Run "cka-lab cluster placeholders on" to run a placeholder instead.',
   );
 
-const formatImageNotice = (reference: string): string =>
+export const formatImageNotice = (reference: string): string =>
   formatLimitNotice(
     `the image ${shortRepositoryOf(reference)}`,
     'Use a common image such as nginx, httpd, redis or busybox.',

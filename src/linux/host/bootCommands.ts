@@ -60,3 +60,9 @@ export function listBootCommands(host: HostState, units: readonly string[]): str
   ];
   return scripts.flatMap((script) => expandScript(host, script));
 }
+
+/** The commands of an executable /etc/rc.local, and of root's @reboot entries. */
+export const listRcLocalCommands = (host: HostState): string[][] =>
+  [...(isExecutableScript(host, '/etc/rc.local') ? ['/etc/rc.local'] : []), ...cronCommands(host)].flatMap((script) =>
+    expandScript(host, script),
+  );

@@ -54,6 +54,7 @@ export { emptyFilter, type FilterRule, type PacketCounter, type PacketFilter } f
 export { parseArgvFlags, parseProgramFlags } from './flags.ts';
 export { getHaproxyBackends, haproxyConfigPath, listRequiredServers, parseHaproxyPorts } from './haproxy.ts';
 export { parseHostsFile } from './hostsFile.ts';
+export { recordIgnoredRules } from './ignoredRules.ts';
 export { appendJournalEntry, lastOccurrenceOf, linesOfEntry, readJournal } from './journal.ts';
 export {
   kernelBootSteps,
@@ -91,12 +92,12 @@ export {
   removePodLogs,
 } from './logFiles.ts';
 export { bindMountDirectory, mountTmpfs, unmount } from './manualMounts.ts';
-export { parseKibibytes, swapAreaKiB } from './memory.ts';
+export { parseKibibytes, swapAreaKiB, systemMemoryBytes } from './memory.ts';
 export { type MountEntry, mountAt, mountsOf, rootDiskOf } from './mounts.ts';
 export { listNeighbors, type NeighborEntry } from './neighbors.ts';
 export { findHostOfNode, nodeNameOf } from './nodeName.ts';
 export { formatSettingNotice, logUnitNotices, recordNotices } from './notices.ts';
-export { canDropPackets } from './packetFilter.ts';
+export { canDropPackets, matchesPort } from './packetFilter.ts';
 export { observedClientIp } from './packetPath.ts';
 export type { CapturedExchange, InterfaceCrossing } from './packetTypes.ts';
 export { fallbackPidOf, nextPid } from './pids.ts';

@@ -149,10 +149,12 @@ export function bootKernel(host: HostState): void {
   host.kernel = kernel;
 }
 
-/**
- * Applies a command that runs at boot if it changes the kernel's state: modprobe, swapoff, sysctl, or echo into
- * /proc/sys.
- */
+const procWrite = /^(\S+) (?:> ?|\| tee )\/proc\/sys\/(\S+)/;
+
+export const isKernelCommand = ([path = '', ...args]: readonly string[]): boolean =>
+  programName(path) === 'echo' ? procWrite.test(args.join(' ')) : /^(modprobe|swapoff|sysctl)$/.test(programName(path));
+
+/** Applies a command that runs at boot, if `isKernelCommand` is true for it. */
 export function applyKernelCommand(host: HostState, [path = '', ...args]: readonly string[]): void {
   const { kernel } = host;
   if (!kernel) return;
@@ -173,6 +175,6 @@ export function applyKernelCommand(host: HostState, [path = '', ...args]: readon
     else for (const { name, value } of parseSysctlFile(operands.join('\n'))) setParameter(kernel, name, value);
   }
 
-  const [, value, name] = (program === 'echo' && /^(\S+) (?:> ?|\| tee )\/proc\/sys\/(\S+)/.exec(args.join(' '))) || [];
+  const [, value, name] = (program === 'echo' && procWrite.exec(args.join(' '))) || [];
   if (value !== undefined && name !== undefined) setParameter(kernel, normalizeSysctlName(name), value);
 }

@@ -20,7 +20,7 @@ interface ChainPacket extends PacketAddresses {
 
 type Verdict = 'ACCEPT' | 'DROP' | 'REJECT';
 
-const matchesPort = ({ port }: IpEndpoint, text: string): boolean =>
+export const matchesPort = ({ port }: Pick<IpEndpoint, 'port'>, text: string): boolean =>
   text.split(',').some((part) => {
     const [first = 0, last = first] = part.split(':').map(Number);
     return port >= first && port <= last;

@@ -66,6 +66,8 @@ export interface CommandEnvironment {
   kubeletFault(host: string, args: readonly string[]): string | undefined;
   /** Whether the user is working without a task or a tutorial. */
   isSandbox?(): boolean;
+  /** See `ClusterState.setupImages`. */
+  setupImages?(): readonly string[] | undefined;
   /** Whether the cluster belongs to a lab from a path. */
   isUntrusted?(): boolean;
   /** The name of the cluster's profile. */

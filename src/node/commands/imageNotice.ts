@@ -17,9 +17,10 @@ export const withImageNotice = (command: ShellCommand): ShellCommand =>
     if (status === 0) return status;
 
     // Almost any word is a valid image name, so the image is the argument whose full name is in the error.
-    const isSandbox = machineOf(call).environment.isSandbox?.();
+    const { environment } = machineOf(call);
+    const rules = { isSandbox: environment.isSandbox?.(), setupImages: environment.setupImages?.() };
     const isInError = (arg: string): boolean => errors.includes(parseImageReference(arg)?.name ?? arg);
-    const notice = call.args.map((arg) => findImageNotice(arg, isSandbox && isInError(arg))).find(Boolean);
+    const notice = call.args.map((arg) => findImageNotice(arg, isInError(arg) ? rules : {})).find(Boolean);
     if (notice) call.err.push(notice);
     return status;
   };

@@ -5,7 +5,7 @@ import { parseImageReference, shortRepositoryOf } from '#lib/formats/imageRefere
 import { memoizeByText } from '#lib/memoize.ts';
 import { seededBytes as chance } from '#lib/sim/index.ts';
 import { textBefore } from '#lib/strings.ts';
-import { explainMissingImage, formatSandboxImageNotice } from '#lib/unsimulated/index.ts';
+import { explainMissingImage, formatImageNotice, formatSandboxImageNotice } from '#lib/unsimulated/index.ts';
 import { type Image, type ImageRepository, unknownImage } from './images/image.ts';
 import * as images from './images/index.ts';
 import { placeholderImage } from './images/placeholder.ts';
@@ -221,10 +221,20 @@ function mayExistElsewhere(text: string): boolean {
   );
 }
 
-/** Returns the notice if a limit of the lab is why an image cannot be pulled. In a task, an unknown name may be the fault. */
-export function findImageNotice(text: string, isSandbox = false): string | undefined {
+/** What decides whether an unknown image is a limit of the lab, or the fault of a task. */
+export interface ImageNoticeRules {
+  isSandbox?: boolean | undefined;
+  /** See `ClusterState.setupImages`. */
+  setupImages?: readonly string[] | undefined;
+}
+
+/** Returns the notice if a limit of the lab is why an image cannot be pulled. */
+export function findImageNotice(text: string, { isSandbox, setupImages }: ImageNoticeRules = {}): string | undefined {
   if (!mayExistElsewhere(text)) return undefined;
-  return isSandbox ? formatSandboxImageNotice(text) : explainMissingImage(text);
+  if (isSandbox) return formatSandboxImageNotice(text);
+
+  const mayBeFault = setupImages?.some((image) => shortRepositoryOf(image) === shortRepositoryOf(text)) ?? true;
+  return mayBeFault ? explainMissingImage(text) : formatImageNotice(text);
 }
 
 /** Returns what a node stores for an image if placeholders are on, or undefined if the image gets none. */

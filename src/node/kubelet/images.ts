@@ -140,7 +140,10 @@ function reportPullFailure(sync: PodSyncContext, container: Container, slot: Con
   });
 
   recordPodEvent(sync, { type: 'Warning', reason: 'Failed', message: 'Error: ErrImagePull', container });
-  const notice = findImageNotice(container.image!, sync.context.isSandbox?.());
+  const notice = findImageNotice(container.image!, {
+    isSandbox: sync.context.isSandbox?.(),
+    setupImages: sync.context.setupImages?.(),
+  });
   if (notice) recordPodEvent(sync, { type: 'Warning', reason: 'NotSimulated', message: notice.trimEnd(), container });
   if (kubeletReleaseOf(sync.host).features.reportsPullSecretsOnFailure) reportMissingPullSecrets(sync);
   return false;

@@ -21,6 +21,7 @@ import { injectIncident, scheduleJobs } from './incidents/injection.ts';
 import { waitForNodeMonitor } from './nodeMonitor.ts';
 import { mergeSetupReports, openLabPage } from './pages.ts';
 import { copyHostFiles } from './scripts/setup.ts';
+import { listSetupImages } from './setupImages.ts';
 import { writeFilesToBase } from './userFiles.ts';
 import { createLabWorld } from './world.ts';
 
@@ -62,6 +63,7 @@ export function runLabSetup(lab: Lab, initialState: ClusterState): PreparedLabCl
   // Clear the write log so that observers see the user's activity, not the lab's setup.
   delete cluster.state.server.writes;
   delete cluster.state.lastRequest;
+  cluster.state.setupImages = listSetupImages(cluster.state);
   // A notice about the setup could name the cause of a fault. In a played lab, it warns that the lab may not work.
   if (!lab.source) markNoticesSeen(cluster.state);
   return {

@@ -19,6 +19,7 @@ export const createCommandEnvironment = (cluster: () => Cluster): CommandEnviron
   connect: (server) => connectToApiServer(withHostPrograms(cluster()), server),
   download,
   isSandbox: () => cluster().state.isSandbox === true,
+  setupImages: () => cluster().state.setupImages,
   isUntrusted: () => cluster().state.isUntrusted === true,
   gather: () => cluster().catchUp(),
   probes: (host, from, until) => listProbeTraffic(cluster(), host, from, until),

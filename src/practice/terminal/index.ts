@@ -1,5 +1,6 @@
 // The user's terminal: a stack of nested shells with their hosts and history. Runs one command line at a time.
 
+import { recordFileNotices } from '#cluster/fileNotices.ts';
 import type { Cluster } from '#cluster/index.ts';
 import { takeUnseenNotices } from '#cluster/notices.ts';
 import { allMachines } from '#cluster/state.ts';
@@ -257,6 +258,7 @@ export class UserTerminal {
   /** Runs a command line of the user, and then prints the new notices about settings that are not simulated. */
   *thenReportSettings(program: DriverProgram<number>, write: (text: string) => void): DriverProgram<number> {
     const status = yield* program;
+    recordFileNotices(this.cluster().state);
     const notices = takeUnseenNotices(this.cluster().state);
     if (notices) write(notices);
     return status;

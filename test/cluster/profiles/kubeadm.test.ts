@@ -136,7 +136,7 @@ it('has the kubeadm and kubelet files at the standard paths with the correct per
     -rw------- 1 root root   35  actuated_pods_state
     -rw------- 1 root root   35  allocated_pods_state
     drwx------ 2 root root 4096  checkpoints
-    -rw-r--r-- 1 root root 1118  config.yaml
+    -rw-r--r-- 1 root root 1163  config.yaml
     -rw------- 1 root root   62  cpu_manager_state
     drwxr-xr-x 2 root root 4096  device-plugins
     -rw------- 1 root root  139  dra_manager_state

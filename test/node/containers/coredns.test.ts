@@ -189,7 +189,7 @@ test("the Default DNS policy uses the node's resolver, so a kubelet that passes 
   // The configuration that the kubelet read at startup.
   const node = cluster.state.hosts.find(({ name }) => name === 'node01');
   const before = node?.kubeletConfig ?? node?.files['/var/lib/kubelet/config.yaml']?.text;
-  Object.assign(node ?? {}, { kubeletConfig: `${before}resolvConf: /etc/resolv.conf\n` });
+  Object.assign(node ?? {}, { kubeletConfig: before?.replace(/^resolvConf: .*/m, 'resolvConf: /etc/resolv.conf') });
   apply(outside('near'));
   expect(type('exec near -- cat /etc/resolv.conf')).toContain('nameserver 127.0.0.53\n');
   Object.assign(node ?? {}, { kubeletConfig: before });

@@ -121,7 +121,7 @@ export function createObject(context: ResourceContext, object: Json): KubeObject
   const created = server.storage.create(resource, toStored(resource, object), leaseFor(context));
   if (!created) throw alreadyExists(resource, object.metadata.name);
 
-  if (!resource.isCustom) recordFieldNotices(server.state, logic.resource, object);
+  recordFieldNotices(server.state, logic.resource, object);
   hooks.created?.(context, created);
   return created;
 }
@@ -280,7 +280,7 @@ export function updateObject(context: ResourceContext, object: Json, old: KubeOb
     return { ...object, metadata: { ...object.metadata, resourceVersion: old.metadata.resourceVersion } };
   }
 
-  if (!resource.isCustom) recordFieldNotices(server.state, resource.logic.resource, object);
+  recordFieldNotices(server.state, resource.logic.resource, object);
   return server.storage.replace(resource, toStored(resource, object), old, leaseFor(context));
 }
 

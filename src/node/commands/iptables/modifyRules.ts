@@ -1,7 +1,16 @@
 // Modifies the filter table: -A, -I, -D and similar commands. kube-proxy's rules are left unchanged, since it would
 // restore them.
+
 import { getOwn } from '#lib/json.ts';
-import { emptyFilter, type FilterRule, type PacketFilter } from '#linux/host/index.ts';
+import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
+import {
+  emptyFilter,
+  type FilterRule,
+  findRunOfProgram,
+  matchesPort,
+  type PacketFilter,
+  recordNotices,
+} from '#linux/host/index.ts';
 import { type CommandCall, reportUnsimulated, UnsimulatedOptionError } from '#linux/shell/index.ts';
 import { machineOf } from '../commandEnvironment.ts';
 import type { IptablesTable } from './rules.ts';
@@ -166,6 +175,23 @@ class FilterTableEditor {
 const isEmpty = ({ first, last, chains, policies }: PacketFilter): boolean =>
   first.length + last.length + chains.length + Object.keys(policies).length === 0;
 
+const etcdNotice = formatLimitNotice(
+  "filtering the API server's and the members' connections to etcd with iptables",
+  'The rule applies only to clients such as etcdctl.',
+).trimEnd();
+
+/** A rule for some addresses or interfaces counts only if it names a port of etcd. */
+function mayBlockEtcd({ first, last, policies }: PacketFilter): boolean {
+  const blocks = ({ chain, target, protocol = 'tcp', port, sourcePort, ...rule }: FilterRule): boolean =>
+    chain !== 'FORWARD' &&
+    (target === 'DROP' || target === 'REJECT') &&
+    protocol === 'tcp' &&
+    (port === undefined
+      ? (sourcePort ?? rule.source ?? rule.destination ?? rule.in ?? rule.out ?? rule.states) === undefined
+      : [2379, 2380].some((each) => matchesPort({ port: each }, port)));
+  return 'INPUT' in policies || 'OUTPUT' in policies || [...first, ...last].some(blocks);
+}
+
 /** Applies a change and returns the exit status. Pending requests from Pods are first processed under the old rules. */
 export function applyFilterChange(
   call: CommandCall,
@@ -192,6 +218,7 @@ export function applyFilterChange(
     return isIptablesError ? error.status : 2;
   }
 
+  if (findRunOfProgram(host, 'etcd') && mayBlockEtcd(filter)) recordNotices(host, [etcdNotice]);
   if (isEmpty(filter)) delete kernel.filter;
   else kernel.filter = filter;
   if (verb !== '-C') for (const { name } of environment.hosts()) environment.touch(name);

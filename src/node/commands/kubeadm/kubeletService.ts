@@ -7,7 +7,7 @@ import { isActive, startUnit, stopUnit } from '#linux/host/index.ts';
 import type { CommandCall, ShellProgram } from '#linux/shell/index.ts';
 import { machineOf } from '../commandEnvironment.ts';
 import { filesOf, printLines, seededRandomInt, writeFileWithParents } from './host.ts';
-import { kubeletConfiguration } from './phases/componentConfigs.ts';
+import { kubeletConfiguration, resolverSetting } from './phases/componentConfigs.ts';
 import type { InitConfiguration, NodeRegistration } from './phases/configuration.ts';
 import { pollUntil } from './polling.ts';
 import type { KubeadmWriteContext } from './writeContext.ts';
@@ -68,13 +68,14 @@ function writeConfig({ call, directories }: KubeadmWriteContext, name: string, t
   writeFileWithParents(call, `${directories.kubelet}/${name}`, text, 0o644);
 }
 
-/** Writes the cluster-wide kubelet configuration with this host's runtime endpoint. */
+/** Writes the cluster-wide kubelet configuration with this host's runtime endpoint and resolver file. */
 export function writeKubeletConfig(
   writer: KubeadmWriteContext,
   { cluster, kubelet = kubeletConfiguration(cluster) }: Pick<InitConfiguration, 'cluster' | 'kubelet'>,
   containerRuntimeEndpoint: string,
 ): void {
-  const own: Json = { ...writer.patches.apply('kubeletconfiguration', kubelet), containerRuntimeEndpoint };
+  const resolved = { ...resolverSetting, ...kubelet };
+  const own: Json = { ...writer.patches.apply('kubeletconfiguration', resolved), containerRuntimeEndpoint };
   printLines(
     writer.call,
     '[patches] Applied patch of type "application/strategic-merge-patch+json" to target "kubeletconfiguration"',

@@ -28,7 +28,7 @@ export interface RebootSpec extends CheckSpec, Partial<CheckTarget> {
 }
 
 /**
- * A node that fails to come back still shows as Ready for 40 seconds, so a hold of one minute is enough to detect it.
+ * A node that fails to come back still shows as Ready for 50 seconds, so a hold of one minute is enough to detect it.
  */
 const defaults = { within: 120, hold: 60 };
 

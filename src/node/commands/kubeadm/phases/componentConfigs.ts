@@ -19,6 +19,9 @@ export const kubeletConfiguration = ({ certificatesDir, networking }: ClusterCon
   clusterDomain: networking.dnsDomain,
 });
 
+/** kubeadm adds this on each node, because systemd-resolved runs there. */
+export const resolverSetting = { resolvConf: '/run/systemd/resolve/resolv.conf' };
+
 export const withDefaultProxyMode = (config: Json, { features }: Release): Json =>
   config && features.kubeadmSetsProxyMode ? { ...config, mode: config.mode || 'iptables' } : config;
 
