@@ -67,7 +67,6 @@ home:
   examToday: Exam today
   today: Today
   toGo: '{count} min left'
-  toGoAfterOther: '{count} min left after {other} min of other work'
   repairs:
     title: Lost tasks of your last exam
     about: Opens the exam's result, where you can repair any of its tasks.
@@ -90,6 +89,7 @@ home:
     copied: with the solution
     unsolved: not solved
     lost-test: '{points} of 100'
+    repaired: '{points} of 100, repaired'
     missed-mistake: had a mistake
     skipped: skipped
     withdrawn: withdrawn
@@ -1592,6 +1592,7 @@ drill:
   trend: 'Within target, by round: {bars} (best: {best})'
   slowest: 'Slowest: {title}, {factor} times the target'
   intro: Each drill is a short goal with a target time. Your work is checked after every command, and `k` is short for `kubectl`. If you are stuck, {hintKey} shows a hint, and F4 gives up and shows the solution. **Press Enter to show the first goal and start the timer.**
+  sprintIntro: Each drill is a short goal with a target time. Your work is checked after every command, and `k` is short for `kubectl`. If you are stuck, {hintKey} shows a hint, and F4 skips to the next goal. The solutions come at the end. **Press Enter to show the first goal and start the timer.**
   previousDrill: 'Previous drill: {title}'
   wrong: Wrong.
   restored: That cannot be undone, so the cluster has been restored. Try again.

@@ -58,7 +58,6 @@ home:
   examToday: 오늘 시험
   today: 오늘 할 일
   toGo: '{count}분 남음'
-  toGoAfterOther: '다른 연습 {other}분을 빼고 {count}분 남음'
   repairs:
     title: 지난 시험에서 감점된 문제
     about: 시험 결과를 엽니다. 거기에서 원하는 문제를 만회할 수 있습니다.
@@ -81,6 +80,7 @@ home:
     copied: 풀이 보고 해결
     unsolved: 미해결
     lost-test: '{points}/100점'
+    repaired: '{points}/100점, 해결함'
     missed-mistake: 실수 있음
     skipped: 건너뜀
     withdrawn: 철회됨
@@ -1509,6 +1509,7 @@ drill:
   trend: '라운드별 목표 시간 내 완료: {bars} (최고: {best})'
   slowest: '가장 느린 드릴: {title}, 목표 시간의 {factor}배'
   intro: 드릴은 목표 시간이 있는 짧은 문제입니다. 명령을 실행할 때마다 채점되며, `k`는 `kubectl`의 줄임말입니다. 막히면 {hintKey}으로 힌트를 보거나 F4로 포기하고 풀이를 볼 수 있습니다. **Enter를 누르면 첫 목표가 나오고 타이머가 시작됩니다.**
+  sprintIntro: 드릴은 목표 시간이 있는 짧은 문제입니다. 명령을 실행할 때마다 채점되며, `k`는 `kubectl`의 줄임말입니다. 막히면 {hintKey}으로 힌트를 보거나 F4로 다음 목표로 넘어갈 수 있습니다. 풀이는 마지막에 나옵니다. **Enter를 누르면 첫 목표가 나오고 타이머가 시작됩니다.**
   previousDrill: '이전 드릴: {title}'
   wrong: 틀렸습니다.
   restored: 되돌릴 수 없어 클러스터를 복원했습니다. 다시 해 보세요.

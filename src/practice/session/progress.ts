@@ -1,5 +1,7 @@
 // The user's readiness, plan and statistics, and the export and import of the progress.
+
 import { didYouMean } from '#lib/formats/editDistance.ts';
+import type { LabOutline } from '../labs/index.ts';
 import { chooseIncidentSeed, type Drill, type IncidentOptions } from '../labs/index.ts';
 import type { SlipSentence } from '../labs/slips.ts';
 import {
@@ -20,6 +22,7 @@ import {
   computeReadiness,
   type DrillStatistics,
   findLesson,
+  findLessonLoss,
   findSlipChanges,
   formatDay,
   isRequired,
@@ -192,6 +195,11 @@ export class ProgressTracker {
     const result = model.tasks.findLast((task) => task.id === id && task.kind === kind);
     const lesson = result && findLesson(model, result);
     return lesson && planLesson(lesson);
+  }
+
+  /** The lost task whose result has offered the tutorial. Call it before the tutorial is finished. */
+  findTaskBehindLesson(tutorial: string): LabOutline | undefined {
+    return findLessonLoss(new StudyModel(this.store), tutorial)?.result.lab;
   }
 
   /** Whether tomorrow's list has this task as practice. Ask before promising that it returns. */

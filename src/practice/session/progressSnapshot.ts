@@ -27,7 +27,6 @@ import {
   type SkillStep,
   type StudyModel,
   sumStars,
-  wasListDone,
 } from '../progress/study/index.ts';
 import { type LossView, listOpenLosses } from './lossView.ts';
 import { listPracticeDays } from './progressView.ts';
@@ -48,9 +47,6 @@ export interface SkillDetail {
 }
 
 const maxHistory = { days: 84, samples: 14 };
-
-/** By store and past day, because Home takes a new snapshot whenever it opens. */
-const doneLists = new WeakMap<object, Map<number, boolean>>();
 
 export class ProgressSnapshot {
   readonly readiness: Readiness;
@@ -95,15 +91,6 @@ export class ProgressSnapshot {
 
   get isAfterExam(): boolean {
     return (parseDay(this.model.progress.goal?.examDate ?? '') ?? this.today) < this.today;
-  }
-
-  /** Slow the first time. */
-  wasListDone(day: number): boolean {
-    const { model } = this;
-    const known = doneLists.get(model.sources) ?? new Map<number, boolean>();
-    const isDone = this.practiceDays.includes(day) && (known.get(day) ?? wasListDone(model, this.today - day));
-    doneLists.set(model.sources, known.set(day, isDone));
-    return isDone;
   }
 
   /** The expected score at the end of an earlier day. Null if Home showed no estimate, because too few tasks counted. */

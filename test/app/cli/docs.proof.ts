@@ -19,9 +19,7 @@ it('closes a section, its excerpts and its JSON while the clock of an exam runs'
   expect(type(closedSection)).toMatch(openText);
   expect(type('cka-lab docs is-enabled')).toMatch(/^ {2}nodes .* systemctl is-enabled kubelet containerd$/m);
 
-  expect(type('cka-lab exam start a --practice')).toContain(
-    "\nDocs closes what the real exam's documentation lacks.\n",
-  );
+  expect(type('cka-lab exam start a --practice')).not.toContain('Docs closes');
   expect(type(closedSection)).toBe(closedText);
   expect(type('cka-lab docs is-enabled')).toMatch(/^ {2}nodes +Troubleshoot a NotReady node$/m);
   for (const line of ['nodes', 'nodes --json', 'unmask', 'unmask --json'])

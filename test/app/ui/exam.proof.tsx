@@ -20,11 +20,11 @@ async function openExam(columns = 80, rows = 24, more: Partial<AppDeps> = {}, pr
   return window;
 }
 
-it('says before any exam what Docs closes, and counts unmarked tasks only once one is marked', async () => {
+it('counts unmarked tasks only once one is marked', async () => {
   const { app, frame, type } = openTestApp(160, 45);
   startExam(app, 'mock-a', 120, {});
   await type('');
-  expect(frame()).toContain("Docs closes what the real exam's");
+  expect(frame()).toContain('Start the 120-minute exam?');
   await type('\r', 'k get nodes\r', keys.menu, 'x');
   expect(frame()).toContain('Finish the exam and view your results?');
 });

@@ -41,7 +41,7 @@ it('opens a section without an answer, and does not ask a user with progress', a
   student.drill('dr-role');
   app.navigate('home');
   await waitForStableFrame();
-  expect(frame()).toMatch(/ Today ─.* 1 done · \d+ min left after 1 min of other work\n/);
+  expect(frame()).toMatch(/ Today ─.* 1 done · \d+ min left\n/);
 });
 
 it.each([

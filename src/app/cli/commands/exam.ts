@@ -139,7 +139,6 @@ function addStart(command: Command): void {
       writeOut(describeReplacedLab(session, before));
       if (id === hardExam.id) writeOut(hardExamNote);
       writeOut(formatExamStatus(exam.running(), detectOutputStyle()));
-      writeOut(`${detectTextStyle().translations.format('exam.closedDocs')}\n`);
       writeOut(formatUserMessage((detectLabShell() ? '' : shellMessage) + startMessage));
     });
 }

@@ -41,7 +41,7 @@ export function planItemCommand(item: Pick<PlanItem, 'kind' | 'id' | 'minutes' |
   return `cka-lab ${id === finalCheckItem.id ? 'start' : kinds[kind].command} ${id}${minutes ? ` --minutes ${minutes}` : ''}`;
 }
 
-export const planJson = ({ next, items, extraMinutes: _, skills: __, ...plan }: StudyPlan): string =>
+export const planJson = ({ next, items, minutesLeft: _, skills: __, ...plan }: StudyPlan): string =>
   toJson({
     ...plan,
     items: items.map((item) => ({
@@ -107,17 +107,15 @@ export function formatPlan(plan: StudyPlan, style: OutputStyle): string {
   const wrap = (text: string): string => formatUserMessage(text, width);
   const pending = items.filter(isPending);
   const required = items.filter(isRequired);
-  const minutes = Math.max(0, required.reduce((sum, item) => sum + targetOf(item), 0) - plan.extraMinutes);
   const hasUnsolved = items.some(({ cause }) => cause.kind === 'unsolved' || cause.kind === 'in-progress');
   const ending = hasUnsolved ? 'nothing else is planned' : 'all done';
-  const otherWork = plan.extraMinutes > 0 ? `, after ${formatCount(plan.extraMinutes, 'minute')} of other work` : '';
   const isLonger = pending.some((item) => item.kind === 'exam' && item.minutes > plan.minutes);
   const lines = [
     wrap(describeGoal(plan)),
     wrap([describeSkills(plan), ...describeTime(plan)].join(' ')),
     '',
     theme.strong(
-      `Today, ${plan.today}: ${required.length === 0 ? ending : `${formatCount(minutes, 'minute')} to go${otherWork}`}`,
+      `Today, ${plan.today}: ${required.length === 0 ? ending : `${formatCount(plan.minutesLeft, 'minute')} to go`}`,
     ),
     ...items.flatMap((item) => formatItem(item, pending.indexOf(item) + 1, style)),
     ...(isLonger ? [wrap('The exam is longer than your daily time, so set aside extra time for it.')] : []),

@@ -7,7 +7,7 @@ import { widthOf } from './width.ts';
 
 export interface DayStrip {
   plan: Pick<StudyCalendar, 'today' | 'daysLeft' | 'mockExams'>;
-  /** The days up to today whose list is done. */
+  /** The past days with practice, and today once it is done. */
   doneDays: readonly number[];
 }
 

@@ -1,12 +1,11 @@
 // The marks of today's list, for the home screen and for `cka-lab plan`.
 import type { PlanItem } from '#practice/progress/study/index.ts';
-import type { MarkName } from './glyphs.ts';
+import { type MarkName, markOfPoints } from './glyphs.ts';
 
 const outcomeMarks: Partial<Record<PlanItem['cause']['kind'], MarkName>> = {
   done: 'passed',
   copied: 'partial',
   unsolved: 'failed',
-  'lost-test': 'failed',
   'missed-mistake': 'failed',
   skipped: 'none',
   withdrawn: 'partial',
@@ -15,4 +14,7 @@ const outcomeMarks: Partial<Record<PlanItem['cause']['kind'], MarkName>> = {
 };
 
 /** Undefined for an item that has not been started. */
-export const outcomeMarkOf = ({ cause }: PlanItem): MarkName | undefined => outcomeMarks[cause.kind];
+export function outcomeMarkOf({ cause }: PlanItem): MarkName | undefined {
+  if (cause.kind === 'lost-test') return cause.isRepaired ? 'passed' : markOfPoints(cause.points);
+  return outcomeMarks[cause.kind];
+}

@@ -97,9 +97,21 @@ export class DayList {
     return sumOf(this.items, (item) => (item.kind === kind ? item.minutes : 0));
   }
 
-  /** A mock exam is planned even if it is longer than the daily time. */
-  addMockExam({ id, title, minutes }: MockExam): void {
-    this.items.push({ kind: 'exam', id, title, minutes, reason: 'rehearse', ...explain({ kind: 'mock-exam' }) });
+  /** Call it last, because a mock exam takes no time from the day. Only the page on exam technique precedes it. */
+  addMockExam({ id, title, minutes }: MockExam, isMissed: boolean): void {
+    const exam: PlanItem = { kind: 'exam', id, title, minutes, reason: 'rehearse', ...explain({ kind: 'mock-exam' }) };
+    const planned = this.items.splice(this.done.length);
+    const pages = planned.filter(({ kind }) => kind === 'page');
+    const others = planned.filter(({ kind }) => kind !== 'page');
+
+    this.items.push(...pages, isMissed ? { ...exam, optional: true } : exam, ...others);
+  }
+
+  /** Moves one retest above the other tasks, because a user who runs out of time does not reach the last ones. */
+  moveRetestFirst(): void {
+    const from = this.items.findIndex(({ cause }) => cause.kind === 'retest');
+    const to = this.items.findIndex((item) => isPending(item) && (item.kind === 'test' || isPractice(item)));
+    if (from > to) this.items.splice(to, 0, ...this.items.splice(from, 1));
   }
 
   addPlacementTest(): void {

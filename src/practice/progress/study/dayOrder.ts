@@ -5,7 +5,6 @@ import type { LabRecord, UserProgress } from '../index.ts';
 import type { DoneItem } from './doneItems.ts';
 import { StudyModel } from './model.ts';
 import { isPending, type PlanItem } from './planItems.ts';
-import { sumOf } from './practiceLevel.ts';
 
 export const isSameItem = (a: PlanItem, b: PlanItem): boolean => a.kind === b.kind && a.id === b.id;
 
@@ -31,11 +30,7 @@ export function buildEarlierModel(model: StudyModel): StudyModel | undefined {
 }
 
 /** The model at the time `now`, with only some of the results. */
-export function restrictModel(
-  model: StudyModel,
-  isEarlier: (result: { at: Instant }) => boolean,
-  now: Instant,
-): StudyModel {
+function restrictModel(model: StudyModel, isEarlier: (result: { at: Instant }) => boolean, now: Instant): StudyModel {
   const { progress, sources, tutorialResults } = model;
   const { finalChecks = [], readPages = {} } = progress;
   const attempts = progress.attempts.filter(isEarlier);
@@ -86,11 +81,3 @@ export function mergeDoneItems(
   }
   return items;
 }
-
-/** The minutes of the results that were not on the earlier list, and of the drills that went beyond it. */
-export const sumExtraMinutes = (done: readonly DoneItem[], earlier: readonly PlanItem[]): number =>
-  sumOf(done, ({ item, worked = item.minutes }) => {
-    const planned = earlier.find((other) => isSameItem(other, item));
-    if (item.cause.kind === 'in-progress' || (planned && item.kind !== 'drill')) return 0;
-    return Math.max(0, worked - (planned?.minutes ?? 0));
-  });

@@ -10,6 +10,7 @@ import type { StudyModel } from './model.ts';
 import { type PlanItem, pageMinutes } from './planItems.ts';
 import { sumOf } from './practiceLevel.ts';
 import { explain, type PlanExplanation } from './reasons.ts';
+import { isRepaired } from './repairs.ts';
 import { isFailure } from './results.ts';
 import { listDecidedTasks, type ScoredTask } from './scoring.ts';
 import type { TaskOutline } from './sources.ts';
@@ -34,10 +35,12 @@ const toDoneItem = (
   item: { ...item, reason: cause.kind === 'done' || cause.kind === 'skipped' ? 'done' : 'failed', ...explain(cause) },
 });
 
-function classifyResult({ progress: { opened } }: StudyModel, task: ScoredTask): ResultCause {
+function classifyResult(model: StudyModel, task: ScoredTask): ResultCause {
+  const { opened } = model.progress;
   if (task.withdrawn) return { kind: 'withdrawn' };
   if (!isFailure(task)) return { kind: 'done' };
-  if (task.kind === 'test') return { kind: 'lost-test', points: task.points };
+  if (task.kind === 'test')
+    return { kind: 'lost-test', points: task.points, ...(isRepaired(model, task) && { isRepaired: true }) };
   if (task.points === 100) return { kind: 'copied' };
   return { kind: opened?.lab === task.id && opened.solvedAt === undefined ? 'in-progress' : 'unsolved' };
 }
@@ -170,6 +173,17 @@ function listDoneTasks(model: StudyModel): DoneItem[] {
     } as const;
     return [toDoneItem(item, (own[0] ?? task).startedAt, cause)];
   });
+}
+
+/** The minutes on today's timers, including the labs that continue a test. An untimed task counts with its target. */
+export function sumSpentMinutes(model: StudyModel, done: readonly DoneItem[]): number {
+  const tasks = model.history.results.filter((task) => task.kind !== 'exam' && model.wasDoneToday(task));
+  const others = done.filter(({ item }) => !['lab', 'incident', 'test'].includes(item.kind));
+
+  return Math.round(
+    sumOf(tasks, ({ minutes, target }) => minutes || target) +
+      sumOf(others, ({ item, worked }) => worked ?? item.minutes),
+  );
 }
 
 /**

@@ -12,7 +12,7 @@ export { type DayFact, listDayFacts } from './dayFacts.ts';
 export type { ScoreRange } from './estimate.ts';
 export { chooseFinalCheckTask, countRecentFinalChecks, finalCheckItem } from './finalChecks.ts';
 export type { LabRecommendation } from './labPicker.ts';
-export { findLesson } from './lessons.ts';
+export { findLesson, findLessonLoss } from './lessons.ts';
 export { listHeldLabs, nameExam } from './mockExams.ts';
 export { StudyModel } from './model.ts';
 export {
@@ -32,7 +32,6 @@ export {
   buildTomorrowsPlan,
   type StudyCalendar,
   type StudyPlan,
-  wasListDone,
 } from './plan.ts';
 export {
   findExamMinutes,

@@ -2,7 +2,9 @@
 import type { Tutorial } from '../../labs/index.ts';
 import { countsAgainst } from './losses.ts';
 import type { StudyModel } from './model.ts';
+import type { OpenLoss } from './openLosses.ts';
 import type { SkillStanding } from './practiceLevel.ts';
+import { passMark } from './requirements.ts';
 import { isFailure, isTestResult } from './results.ts';
 import { rankBySkills } from './setbacks.ts';
 import { buildTask } from './sources.ts';
@@ -50,7 +52,7 @@ function findLessonAmong(model: StudyModel, result: TaskResult, skills: readonly
 }
 
 /**
- * A lab that was solved with the solution gets a lesson. So does a test that earned nothing, a failed retest, and the
+ * A lab that was solved with the solution gets a lesson. So does a test below the pass mark, a failed retest, and the
  * second failed test of a skill.
  */
 export function findLesson(model: StudyModel, result: TaskResult): Lesson | undefined {
@@ -63,9 +65,17 @@ export function findLesson(model: StudyModel, result: TaskResult): Lesson | unde
   return findLessonAmong(
     model,
     result,
-    points === 0 || isRetest ? lost : lost.filter((id) => model.progressOf(id).failedTests > 1),
+    points === 0 || (result.kind === 'test' && points < passMark) || isRetest
+      ? lost
+      : lost.filter((id) => model.progressOf(id).failedTests > 1),
   );
 }
+
+/** The latest loss that offers the tutorial and is not repaired. There is none once the tutorial is finished. */
+export const findLessonLoss = (model: StudyModel, tutorial: string): OpenLoss | undefined =>
+  model.losses.open.findLast(
+    ({ next, result }) => next === 'repair' && findLesson(model, result)?.tutorial.id === tutorial,
+  );
 
 /** The offers of the last week whose subject has not been tested since, newest first, and in an exam the largest loss. */
 export function* listOpenLessons(model: StudyModel): Generator<Lesson> {

@@ -38,9 +38,15 @@ function findFirstDay(model: StudyModel): number {
   return model.sources.day(results.reduce((first, { at }) => Math.min(first, at), model.now));
 }
 
-/** Today, or for a beginner the day after the last tutorial, because an exam would ask for what has not been taught. */
-const findFirstFreeDay = (model: StudyModel): number =>
-  model.today + listCourseDays(model, dailyMinutesOf(model)).length;
+/** The first day of practice, or for a beginner the day after the last tutorial, because an exam would ask for what has not been taught. */
+function findFirstFreeDay(model: StudyModel): number {
+  const { length } = listCourseDays(model, dailyMinutesOf(model));
+  if (length > 0) return model.today + length;
+
+  const tutorials = model.progress.goal?.experience === 'new' ? model.tutorialResults : [];
+  const afterTutorials = tutorials.map(({ at }) => Math.min(model.today, model.sources.day(at) + 1));
+  return Math.max(findFirstDay(model), ...afterTutorials);
+}
 
 const shortExam = { minutes: 60, minDays: 7 };
 
@@ -52,24 +58,27 @@ function findShortExamDay(model: StudyModel, examDay: number, days: readonly num
     (exam) => !exam.practice && !isHardExam(exam) && exam.duration >= shortExam.minutes * 60_000,
   );
   const isInFirstHalf = (day: number): boolean => day >= start && day <= start + length / 2;
-  const hasExam = [...days, ...taken.map(({ at }) => model.sources.day(at))].some(isInFirstHalf);
+  const hasExam = days.some(isInFirstHalf) || taken.some(({ at }) => model.sources.day(at) >= start);
   const day = Math.max(findFirstFreeDay(model), start + Math.floor(length / 3));
   return length >= shortExam.minDays && !hasExam && isInFirstHalf(day) ? day : undefined;
 }
 
+/** Includes the past days whose exam the user has missed. */
 function listMockExamDays(model: StudyModel, examDay: number | undefined): number[] {
   const { today } = model;
-  // Today's work does not add a mock exam to today's list, where it would replace everything else.
+  // Today's work does not add a mock exam to today's list.
   const tasksBy = (day: number): number =>
-    countDifferentTasks(
-      model.tasks.filter(({ at, isUntouched }) => !isUntouched && (day > today || at < model.dayStart)),
-    );
+    countDifferentTasks(model.tasks.filter(({ at, isUntouched }) => !isUntouched && model.sources.day(at) < day));
   const lastExam = model.pastExams.findLast(({ part }) => !part);
-  const earliest = Math.max(today, lastExam ? model.sources.day(lastExam.at) + minDaysBetweenExams : today);
-  const firstFreeDay = findFirstFreeDay(model);
-  const saturday = nextSaturday(Math.max(earliest, firstFreeDay));
-  const weekly = [saturday, saturday + 7].filter((day) => tasksBy(day) >= tasksBeforeWeeklyExams).slice(0, 1);
   const firstDay = findFirstDay(model);
+  const earliest = lastExam ? model.sources.day(lastExam.at) + minDaysBetweenExams : firstDay;
+  const firstFreeDay = findFirstFreeDay(model);
+  const saturday = nextSaturday(Math.max(today, earliest, firstFreeDay));
+  const hasEnoughTasks = (day: number): boolean => day >= firstFreeDay && tasksBy(day) >= tasksBeforeWeeklyExams;
+  const weekly = [
+    ...[saturday - 7].filter(hasEnoughTasks),
+    ...[saturday, saturday + 7].filter(hasEnoughTasks).slice(0, 1),
+  ];
 
   // A user with few results would learn little from an early mock exam. The limit is measured from the first day of
   // practice, so that an announced exam stays as it comes closer.
@@ -106,7 +115,7 @@ function findFirstExam(model: StudyModel): ExamPlan | undefined {
  * The first mock exam is a bundled one, and later ones are generated. A reserved exam is kept for the last mock exam
  * before the exam date.
  */
-export function scheduleMockExams(model: StudyModel): MockExam[] {
+function listMockExams(model: StudyModel): MockExam[] {
   const { sources, progress } = model;
   const examDay = findExamDay(model);
   const reserved = sources.exams().find((plan) => isUnseenExam(plan, progress));
@@ -119,9 +128,10 @@ export function scheduleMockExams(model: StudyModel): MockExam[] {
       ? { id: 'generated', title: 'Generated exam', minutes: examMinutes }
       : { id: 'random', title: 'Random exam', minutes: examMinutes };
   const days = listMockExamDays(model, examDay);
-  const exams = days.map((day, i) => {
+  const nextDay = days.find((day) => day >= model.today) ?? model.today;
+  const exams = days.map((day) => {
     const { id, title, minutes } =
-      (isLast(day) ? reserved : undefined) ?? (i === 0 ? findFirstExam(model) : undefined) ?? drawn;
+      (isLast(day) ? reserved : undefined) ?? (day <= nextDay ? findFirstExam(model) : undefined) ?? drawn;
     return { id, title, date: formatDay(day), minutes };
   });
   const shortDay = examDay === undefined ? undefined : findShortExamDay(model, examDay, days);
@@ -129,9 +139,21 @@ export function scheduleMockExams(model: StudyModel): MockExam[] {
   return exams.sort((a, b) => Number(a.date > b.date) - Number(a.date < b.date));
 }
 
+/** The mock exams from today on. */
+export const scheduleMockExams = (model: StudyModel): MockExam[] =>
+  listMockExams(model).filter(({ date }) => date >= formatDay(model.today));
+
+/** Today's mock exam, or else the last one that was missed. That one no longer waits on the day before the real exam. */
+export function findDueMockExam(model: StudyModel): MockExam | undefined {
+  if ((findExamDay(model) ?? Number.POSITIVE_INFINITY) - model.today <= 1) return undefined;
+  return listMockExams(model).findLast(({ date }) => date <= formatDay(model.today));
+}
+
 /** The IDs of the labs of the first mock exam, if it is planned. Without an exam date, it is always ahead. */
 export function listHeldLabs(model: StudyModel): Set<string> {
   const exam = findFirstExam(model);
-  const isPlanned = findExamDay(model) === undefined || scheduleMockExams(model).some(({ id }) => id === exam?.id);
+  const isPlanned =
+    findExamDay(model) === undefined ||
+    [findDueMockExam(model), ...scheduleMockExams(model)].some((one) => one?.id === exam?.id);
   return new Set(isPlanned ? exam?.tasks.map(({ lab }) => lab) : []);
 }

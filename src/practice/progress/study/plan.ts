@@ -2,14 +2,16 @@
 import type { StudyGoal } from '../index.ts';
 import { dailyMinutesOf, finalDays, findExamDay, formatDay } from './calendar.ts';
 import { DayList } from './dayList.ts';
-import { buildEarlierModel, mergeDoneItems, restrictModel, sumExtraMinutes } from './dayOrder.ts';
+import { buildEarlierModel, mergeDoneItems } from './dayOrder.ts';
+import { sumSpentMinutes } from './doneItems.ts';
 import type { LabRecommendation } from './labPicker.ts';
 import { dayLength } from './memory.ts';
-import { type MockExam, needsPlacementTest, scheduleMockExams } from './mockExams.ts';
+import { findDueMockExam, type MockExam, needsPlacementTest, scheduleMockExams } from './mockExams.ts';
 import { StudyModel } from './model.ts';
-import { isPending, isRequired, isTakingCourse, listNeededTutorials, type PlanItem } from './planItems.ts';
+import { isPending, isRequired, isTakingCourse, listNeededTutorials, type PlanItem, targetOf } from './planItems.ts';
+import { sumOf } from './practiceLevel.ts';
 import { computeTimeBudget, type TimeBudget } from './schedule.ts';
-import { findEndOfDay, type StudySources } from './sources.ts';
+import type { StudySources } from './sources.ts';
 import { listTriedSkills } from './unmet.ts';
 import { viewFromToday } from './waiting.ts';
 
@@ -35,8 +37,8 @@ export interface StudyPlan extends StudyCalendar {
   skills: { tried: number; total: number };
   /** Today's results and what is still to do. An item keeps its position when it is done. */
   items: readonly PlanItem[];
-  /** The minutes of today's work that the list did not ask for. They count against the time that is left. */
-  extraMinutes: number;
+  /** The minutes of the items that are required, but at most the unspent daily time, unless an exam needs more. */
+  minutesLeft: number;
   /** The first practice lab that is still to do, or else the one that would follow the list. Undefined if there are no labs. */
   next: LabRecommendation | undefined;
 }
@@ -107,15 +109,14 @@ function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): voi
   }
   if (daysLeft === 1) list.addSlipHabits();
   list.addCarelessLosses();
-  const mockExam = mockExams.find(({ date }) => date === today);
-  const needsPlacement = needsPlacementTest(model);
+  const mockExam = findDueMockExam(model);
+  const needsPlacement = !mockExam && needsPlacementTest(model);
   const isInFinalDays = daysLeft !== null && daysLeft <= finalDays;
   const isBeforeMockExam = mockExams.some(({ date }) => date === formatDay(model.today + 1));
 
   if (mockExam || (isBeforeMockExam && !isInFinalDays)) list.addExamTechnique(daysLeft);
-  if (mockExam) list.addMockExam(mockExam);
-  else if (needsPlacement) list.addPlacementTest();
-  if (!mockExam && !needsPlacement) list.addLackingTests();
+  if (needsPlacement) list.addPlacementTest();
+  else list.addLackingTests();
   // The placement test comes before any other test, and its result changes the list.
   if (!needsPlacement) list.reserveShare((daysLeft ?? assumedDays) - mockExams.length);
   list.addMissedDrills();
@@ -124,13 +125,29 @@ function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): voi
   // In the final days, the page must not take the place of practice.
   if (isInFinalDays) list.addExamTechnique(daysLeft);
   if (daysLeft !== 1) list.addOffer();
+
+  list.moveRetestFirst();
+  if (mockExam) list.addMockExam(mockExam, mockExam.date < today);
+}
+
+const outlastsDay = ({ kind }: PlanItem): boolean => kind === 'exam' || kind === 'page';
+
+/** Once the daily time is spent, only exams and pages are still required. */
+function applyDailyTime(planned: readonly PlanItem[], unspent: number): Pick<StudyPlan, 'items' | 'minutesLeft'> {
+  const items = planned.map(
+    (item): PlanItem => (unspent <= 0 && isPending(item) && !outlastsDay(item) ? { ...item, optional: true } : item),
+  );
+  const open = items.filter((item) => isRequired(item) || item.cause.kind === 'in-progress');
+  const fixed = sumOf(open.filter(outlastsDay), targetOf);
+
+  return { items, minutesLeft: Math.max(fixed, Math.min(sumOf(open, targetOf), unspent)) };
 }
 
 /** The list is fixed for the day. New items follow only a planned exam, and a requirement that was left out again. */
 export function buildStudyPlan(model: StudyModel): StudyPlan {
   const calendar = buildStudyCalendar(model);
   const earlierModel = buildEarlierModel(model);
-  const { items: earlier = [], extraMinutes: earlierExtra = 0 } = earlierModel ? buildStudyPlan(earlierModel) : {};
+  const earlier = earlierModel ? buildStudyPlan(earlierModel).items : [];
   const pending = earlier.filter(isPending);
   const rounds = pending.filter(
     ({ kind, cause }) => kind === 'drill' && !['slip-habit', 'omitted-items'].includes(cause.kind),
@@ -144,9 +161,9 @@ export function buildStudyPlan(model: StudyModel): StudyPlan {
   else planDay(model, list, calendar);
 
   const items = mergeDoneItems(list.done, list.items.filter(isPending), earlier);
-  const extraMinutes = isKept ? earlierExtra + sumExtraMinutes(list.done, earlier) : 0;
+  const day = applyDailyTime(items, calendar.minutes - sumSpentMinutes(model, list.done));
   const skills = { tried: listTriedSkills(model).size, total: model.skills.size };
-  return { ...calendar, skills, items, extraMinutes, next: list.findNextLab(items, isKept) };
+  return { ...calendar, skills, ...day, next: list.findNextLab(items, isKept) };
 }
 
 /** The plan as it would be tomorrow without further practice today. Its reasons are worded for today. */
@@ -158,10 +175,4 @@ export function buildTomorrowsPlan(sources: StudySources): StudyPlan {
     .find((at) => sources.day(at) === sources.day(now) + 1);
   const plan = buildStudyPlan(new StudyModel({ ...sources, now: () => tomorrow ?? now + dayLength }));
   return { ...plan, items: viewFromToday(new StudyModel(sources), plan.items) };
-}
-
-/** Whether the user finished the list of an earlier day. It is planned again, so this is slow. */
-export function wasListDone(model: StudyModel, daysAgo: number): boolean {
-  const end = findEndOfDay(model.sources, daysAgo);
-  return !buildStudyPlan(restrictModel(model, ({ at }) => at <= end, end)).items.some(isRequired);
 }

@@ -32,7 +32,7 @@ type PlanCause =
   | { kind: 'unfinished-drills'; solved: number; needed: number }
   /** Today's results. `in-progress` is the open lab before it is solved, and `copied` a solve with the solution. */
   | { kind: 'done' | 'unsolved' | 'copied' | 'in-progress' | 'skipped' | 'abandoned' | 'withdrawn' }
-  | { kind: 'lost-test'; points: number }
+  | { kind: 'lost-test'; points: number; isRepaired?: true }
   /** Today's last final check ended with a mistake in the answer. */
   | { kind: 'missed-mistake' };
 
@@ -90,7 +90,7 @@ function describeCause(cause: PlanCause): string {
     case 'practiced-skill':
       return `You practiced "${cause.title}" ${formatDaysAgo(cause.daysAgo)}. A test shows whether you can do it without help.`;
     case 'lost-test':
-      return `You scored ${cause.points} of 100.`;
+      return `You scored ${cause.points} of 100${cause.isRepaired ? ', and then repaired the task' : ''}.`;
     case 'due-lab':
       return `You solved this lab ${formatDaysAgo(cause.daysAgo)}, and it is due for review.`;
     case 'retest':

@@ -2,7 +2,7 @@
 
 import { withoutComments } from '../../labs/difference.ts';
 import { drawIncident, isLikelyFirstFault } from '../../labs/incidents/draw.ts';
-import { formatIncidentId, type IncidentCatalog, parseIncidentId } from '../../labs/index.ts';
+import { formatIncidentId, type IncidentCatalog, type Lab, parseIncidentId } from '../../labs/index.ts';
 import { fillPlaceholders } from '../../labs/values.ts';
 import { findRetestSeed, hasLostItems, listMissingChoices, retestSeeds, splitChecks } from './lostItems.ts';
 import type { StudyModel } from './model.ts';
@@ -11,51 +11,54 @@ import { buildTask, type TaskOutline } from './sources.ts';
 import { hasSubject } from './subjects.ts';
 import { findBest, findOpenTest, listTasksOfGoal } from './tests.ts';
 
-/**
- * A search tries `afterMatch` more tasks once one has matched. It compares `built` matches in full, and up to `maxBuilt`
- * while all of them repeat the lost task.
- */
-const searchLength = { afterMatch: 20, built: 4, maxBuilt: 12 };
+/** A search tries `afterMatch` more tasks once enough have matched, and builds `built` tasks or `incidents` incidents. */
+const searchLength = { afterMatch: 20, built: 8, incidents: 12 };
 
 const findFirstSeed = ({ subject, result }: OpenLoss): number => findRetestSeed(subject, result);
 
-/** The tasks of the lost goal and level that the user has not met, up to a while after the first match. */
-function listCandidates(model: StudyModel, loss: OpenLoss, isMatch: (task: TaskOutline) => boolean): TaskOutline[] {
+/** The tasks of the lost goal and level that the user has not met, up to a while after `isEnough`. */
+function listCandidates(model: StudyModel, loss: OpenLoss, isEnough: (task: TaskOutline) => boolean): TaskOutline[] {
   const tasks: TaskOutline[] = [];
   let end = Number.POSITIVE_INFINITY;
   for (const task of listTasksOfGoal(model, loss.subject, loss.result.lab.difficulty, findFirstSeed(loss))) {
-    if (end === Number.POSITIVE_INFINITY && isMatch(task)) end = tasks.length + searchLength.afterMatch;
+    if (end === Number.POSITIVE_INFINITY && isEnough(task)) end = tasks.length + searchLength.afterMatch;
     if (tasks.push(task) > end) break;
   }
   return tasks;
 }
 
-/** Prefers a task with the lost items, then one that the repair's commands do not solve, a new shape, and a short task. */
+const splitWords = (text: string): Set<string> => new Set(text.match(/\w+(?:[.-]\w+)*/g));
+
+/** The shares of a solution's hidden words, which the text of its task lacks, and of all its words that the lost solution has too. */
+function measureOverlap(own: Lab, lost: Lab): number[] {
+  const known = splitWords(withoutComments(lost.solution));
+  const stated = splitWords(own.task);
+  const words = [...splitWords(withoutComments(own.solution))];
+  const hidden = words.filter((word) => !stated.has(word));
+
+  return [hidden, words].map((some) => some.filter((word) => known.has(word)).length / Math.max(1, some.length));
+}
+
+/** Prefers a task with the lost items, then other names, other hidden values, a new shape, and a short task. */
 function findGeneratedRetest(model: StudyModel, loss: OpenLoss): TaskOutline | undefined {
   const { sources, history } = model;
   const { result } = loss;
   const countMissing = (task: TaskOutline): number => listMissingChoices(model, result, task).length;
   const lastMet = (task: TaskOutline): number => Math.max(0, history.lastMet(task));
-  const listRepeats = ({ id }: TaskOutline): number[] => {
-    const [own, lost] = [id, result.id].map((one) => buildTask(sources, one));
-    if (!own || !lost) return [0, 0];
-    const hasSameNames = own.namespace !== undefined && own.namespace === lost.namespace;
-    return [Number(withoutComments(own.solution) === withoutComments(lost.solution)), Number(hasSameNames)];
-  };
 
-  let repeats = 0;
-  const isMatch = (task: TaskOutline): boolean =>
-    countMissing(task) === 0 && (!listRepeats(task).includes(1) || ++repeats >= searchLength.maxBuilt);
-  const tasks = listCandidates(model, loss, isMatch).sort(
+  let matches = 0;
+  const tasks = listCandidates(model, loss, (task) => countMissing(task) === 0 && ++matches >= searchLength.built).sort(
     (a, b) => countMissing(a) - countMissing(b) || lastMet(a) - lastMet(b) || a.minutes - b.minutes,
   );
-  const shortlist = tasks.slice(0, searchLength.built + repeats);
 
+  const lost = buildTask(sources, result.id);
   const lostChecks = splitChecks(model, result).lost;
-  return findBest(shortlist, (task) => {
-    const own = buildTask(sources, task.id)?.checks ?? [];
-    const missingChecks = lostChecks.filter((id) => !own.some((check) => check.id === id));
-    return [countMissing(task), ...listRepeats(task), missingChecks.length, lastMet(task)];
+  return findBest(tasks.slice(0, searchLength.built), (task) => {
+    const own = buildTask(sources, task.id);
+    const missingChecks = lostChecks.filter((id) => !own?.checks.some((check) => check.id === id));
+    const hasSameNames = own?.namespace !== undefined && own.namespace === lost?.namespace;
+    const overlap = own && lost ? measureOverlap(own, lost) : [0, 0];
+    return [countMissing(task), missingChecks.length, Number(hasSameNames), ...overlap, lastMet(task)];
   });
 }
 
@@ -78,7 +81,7 @@ function findIncidentRetest(model: StudyModel, loss: OpenLoss, fault: string): T
   const first = findFirstSeed(loss);
 
   const tasks: TaskOutline[] = [];
-  for (let seed = first; seed < first + retestSeeds && tasks.length < searchLength.maxBuilt; seed++) {
+  for (let seed = first; seed < first + retestSeeds && tasks.length < searchLength.incidents; seed++) {
     if (!isLikelyFirstFault(catalog, { level: 1, seed }, fault)) continue;
     const task = model.findOutline(formatIncidentId({ level: 1, seed }));
     if (!task || task.faults?.[0] !== fault || model.history.hasMet(task.id)) continue;

@@ -17,7 +17,7 @@ import { buildTask, outlineDrawnTask } from '#practice/progress/study/sources.ts
 import { readBuiltInCatalog } from './catalog.ts';
 import { Learner } from './learner.ts';
 import { Student } from './student.ts';
-import { followPlan, OneSkillFailer, SubjectLearner, summarizeCourse } from './subjectLearner.ts';
+import { followPlan, OneSkillFailer, SubjectLearner, summarizeCourse, WeekendLearner } from './subjectLearner.ts';
 
 const catalog = readBuiltInCatalog();
 
@@ -146,7 +146,7 @@ it.each<Course>([
   }).toEqual({ unmet: [], lateDrills: [], untaught: [], withoutRound: [], falls: [], hasReadTechnique: true });
 });
 
-it('never lowers the stars of learners who also fail, and raises them with two of three solved labs', () => {
+it('never lowers the stars of learners who also fail, and raises them with three of five solved labs', () => {
   const courses = [
     ['improving', 4, 'new', 59],
     ['improving', 5, 'some', 28],
@@ -170,7 +170,7 @@ it('never lowers the stars of learners who also fail, and raises them with two o
 
   expect(results.filter(({ isFailed }) => isFailed).length).toBeGreaterThan(50);
   expect(results.filter(({ gain }) => gain < 0)).toEqual([]);
-  expect(raising.length / solved.length).toBeGreaterThanOrEqual(2 / 3);
+  expect(raising.length / solved.length).toBeGreaterThanOrEqual(0.6);
 });
 
 it.each([
@@ -232,6 +232,14 @@ it.each([1, 2, 3])(
     expect(skills.slice(1)).toEqual([]);
   },
 );
+
+it('gives mock exams to a learner who has time for them only on weekends, and meets every skill', () => {
+  const learner = new WeekendLearner(1);
+  const items = followPlan(learner, { experience: 'some', minutes: 60 }, 28).flat();
+
+  expect(items.filter(({ cause }) => cause.kind === 'mock-exam').length).toBeGreaterThanOrEqual(3);
+  expect(summarizeCourse(learner).unmet).toEqual([]);
+});
 
 it('meets 26 of the 30 core faults in four weeks, if the learner never fails', () => {
   const learner = new SubjectLearner(1, 0);

@@ -130,14 +130,14 @@ describe("today's list", () => {
     expect(minutes).toBeLessThanOrEqual(45);
   });
 
-  it('stays the same after other labs, drills and exams', () => {
+  it('stays the same, but becomes optional, after other labs, drills and exams', () => {
     const student = studentWith({ experience: 'some' }).study(3);
     const listPending = () => student.progress.plan().items.filter(isPending);
     const planned = listPending();
     for (const points of [40, 30]) student.attempt('ca-rbac-subresources', { points });
     student.drill('dr-uncordon');
     student.takeExam('mock-a', { 'st-default-class': 0 });
-    expect(listPending()).toEqual(planned);
+    expect(listPending()).toEqual(planned.map((item) => ({ ...item, optional: true })));
   });
 
   it('suggests no lookup drill after a setback, because it needs the internet', () => {

@@ -11,14 +11,7 @@ import { drawIncident } from '#practice/labs/incidents/draw.ts';
 import { parseIncidentId } from '#practice/labs/index.ts';
 import { drawValues } from '#practice/labs/values.ts';
 import type { LabAttempt } from '#practice/progress/index.ts';
-import {
-  formatDay,
-  isPending,
-  isRequired,
-  type PlanItem,
-  StudyModel,
-  wasListDone,
-} from '#practice/progress/study/index.ts';
+import { formatDay, isPending, isRequired, type PlanItem, StudyModel } from '#practice/progress/study/index.ts';
 import { buildTask } from '#practice/progress/study/sources.ts';
 import { isTestDue } from '#practice/progress/study/tests.ts';
 import { chooseLabVariant, chooseTestVariant } from '#practice/session/labs/selection.ts';
@@ -534,8 +527,6 @@ describe('a lesson', () => {
     expect(lines.filter((line) => line.includes('optional'))).toEqual([
       expect.stringMatching(/^ 1\. Tutorial .* optional, 15 min$/),
     ]);
-    student.sleep();
-    expect(wasListDone(new StudyModel(student.store), 1)).toBe(true);
   });
 
   it.each([

@@ -104,15 +104,36 @@ it('tests the untested skills when time is short, and gives labs only for those 
   expect(countIn('troubleshooting')).toBeGreaterThan(2 * countIn('storage'));
 });
 
-it('counts work that is not on the list against the time that is left', () => {
+it('ends the day once a test and its repair have spent its minutes', () => {
   const student = new Student();
   student.progress.setGoal({ minutes: 60 });
   const { items } = student.progress.plan();
-  student.complete(items.find(isPending)!);
-  expect(student.progress.plan().extraMinutes).toBe(0);
   const lab = fixedCatalog.labs.find(({ id }) => !items.some((item) => item.id === id))!;
-  student.attempt(lab.id);
-  expect(student.progress.plan().extraMinutes).toBe(lab.minutes);
+  student.attempt(lab.id, { mode: 'test', points: 40, time: 50 * 60_000 });
+  expect(student.progress.plan().minutesLeft).toBe(10);
+
+  student.attempt(lab.id, { time: 10 * 60_000 });
+  const plan = student.progress.plan();
+  expect(plan.minutesLeft).toBe(0);
+  expect(new Set(plan.items.filter(isPending).map(({ optional }) => optional))).toEqual(new Set([true]));
+  expect(plan.items[0]?.why).toBe('You scored 40 of 100, and then repaired the task.');
+});
+
+it('keeps a missed mock exam above the exercises, but not on the day before the exam', () => {
+  const student = new Student();
+  student.progress.setGoal({ minutes: 60, examDate: '2026-03-22' });
+  student.complete(student.progress.plan().items[0]!);
+  const readDay = (days: number) => {
+    student.sleep(days);
+    const [first, ...others] = student.progress.plan().items.filter(({ kind }) => kind !== 'page');
+    return { isMock: first?.kind === 'exam', optional: first?.optional, hasOthers: others.length > 0 };
+  };
+
+  expect([3, 2, 14].map(readDay)).toEqual([
+    { isMock: true, optional: undefined, hasOthers: true },
+    { isMock: true, optional: true, hasOthers: true },
+    { isMock: false, optional: undefined, hasOthers: true },
+  ]);
 });
 
 it('gives the record as the reason for a sprint', () => {

@@ -53,6 +53,10 @@ export class Student {
     this.progress = this.session.progress;
   }
 
+  get hasTimeForMock(): boolean {
+    return true;
+  }
+
   /** Moves the clock to the morning of a later day. */
   sleep(days = 1): void {
     this.now = (Math.floor(this.now / day) + days) * day + 9 * 60 * minute;

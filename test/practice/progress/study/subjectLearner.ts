@@ -2,7 +2,8 @@
 import { fnv32 } from '#lib/sim/index.ts';
 import { coreFaults, coreGoals } from '#practice/families/core.ts';
 import { type LabAttempt, type StudyGoal, wasAttempted } from '#practice/progress/index.ts';
-import { formatDay, isRequired, type PlanItem, StudyModel } from '#practice/progress/study/index.ts';
+import { isSameItem } from '#practice/progress/study/dayOrder.ts';
+import { formatDay, type PlanItem, StudyModel } from '#practice/progress/study/index.ts';
 import type { TaskOutline } from '#practice/progress/study/sources.ts';
 import { listSubjects, sharesSubject, toFaultSubject } from '#practice/progress/study/subjects.ts';
 import { readBuiltInCatalog } from './catalog.ts';
@@ -55,6 +56,13 @@ export class SubjectLearner extends Student {
   }
 }
 
+/** Has two hours only on Saturdays and Sundays. */
+export class WeekendLearner extends SubjectLearner {
+  override get hasTimeForMock(): boolean {
+    return [0, 6].includes(new Date(this.now).getUTCDay());
+  }
+}
+
 /** Earns nothing in any test of one skill, and always finishes it as a lab. */
 export class OneSkillFailer extends Student {
   constructor(private readonly skill: string) {
@@ -75,7 +83,7 @@ export class OneSkillFailer extends Student {
   }
 }
 
-/** Returns each day's list, without its optional tutorial. The exam is in `days`, of which the student does the first `length`. */
+/** Returns what the student did on each day, until its minutes were spent. The exam is in `days`, of which the student does the first `length`. */
 export function followPlan(
   student: Student,
   goal: StudyGoal,
@@ -87,8 +95,15 @@ export function followPlan(
   progress.setGoal({ ...goal, examDate: formatDay(store.day(student.now) + days) });
 
   return Array.from({ length }, () => {
-    const items = progress.plan().items.filter(isRequired);
-    for (const item of items) student.complete(item);
+    const items: PlanItem[] = [];
+    for (const item of progress.plan().items.filter(({ kind, optional }) => !optional || kind === 'exam')) {
+      const isMock = item.cause.kind === 'mock-exam';
+      const isOver = progress.plan().items.some((one) => isSameItem(one, item) && one.optional);
+      if (isMock ? !student.hasTimeForMock : isOver) continue;
+
+      student.complete(item);
+      items.push(item);
+    }
     onEvening();
     student.sleep();
     return items;

@@ -198,7 +198,7 @@ function Round({ context, initial }: { context: RoundContext; initial: { drill: 
     if (!shell.hasExited && !shell.isPaused) app.session.drills.startTimer();
   });
 
-  const markdown = drill.isWaiting ? app.translate('drill.intro') : drill.goal;
+  const markdown = drill.isWaiting ? app.translate(drill.isSprint ? 'drill.sprintIntro' : 'drill.intro') : drill.goal;
   const lead = drill.isRepeat ? app.translate('drill.repeat') : '';
 
   // A round of one drill has the drill's title, which names the command.

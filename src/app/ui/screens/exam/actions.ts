@@ -29,7 +29,7 @@ export function startExam(app: App, id: string, minutes: number, chosen: ExamOpt
       if (first) openTask(app, first.n);
     });
   const warning = id === hardExam.id ? ` ${app.translate('exam.tooMuchWork')}` : '';
-  app.confirm(`${question}${warning} ${app.translate('exam.closedDocs')}`, start, { defaultsToNo: discardsWork });
+  app.confirm(`${question}${warning}`, start, { defaultsToNo: discardsWork });
 }
 
 /** Shows the displayed task with the exam's terminal, which stays open from one task to the next. */

@@ -58,15 +58,9 @@ function useHistory(snapshot: ProgressSnapshot, hasTrend: boolean): DailyEstimat
   return hasTrend ? history : [];
 }
 
-/** The past days join the strip after the first frame, because their lists must be planned again. */
-function useDayStrip({ plan, snapshot, tomorrow }: HomeContent): DayStrip | undefined {
-  const [past, setPast] = useState<number[]>([]);
-  const { today } = snapshot;
-  useEffect(() => {
-    if (!hasDayStrip(plan)) return undefined;
-    const timer = setTimeout(() => setPast([today - 2, today - 1].filter((day) => snapshot.wasListDone(day))));
-    return () => clearTimeout(timer);
-  }, [plan, snapshot, today]);
+/** A past day is done if it has practice, as in the streak. */
+function buildDayStrip({ plan, snapshot: { today, practiceDays }, tomorrow }: HomeContent): DayStrip | undefined {
+  const past = [today - 2, today - 1].filter((day) => practiceDays.includes(day));
   return hasDayStrip(plan) ? { plan, doneDays: tomorrow ? [...past, today] : past } : undefined;
 }
 
@@ -105,7 +99,7 @@ export function HomeBody({ content, day, slips, selection }: BodyProps) {
   const free = body - slipHeight - (hasBars ? measureBars(selection) : 0);
 
   const notes = day.tomorrow ? [...renderDayDone(day.plan, style), ...renderDayFacts(content.facts, style)] : [];
-  const strip = useDayStrip(content);
+  const strip = buildDayStrip(content);
   const top = chooseTop(renderStanding({ readiness, coursePosition, strip }, style), notes, {
     needed: free - list.needed - day.finished.length,
     list: free - list.list,

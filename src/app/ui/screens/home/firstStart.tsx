@@ -158,8 +158,14 @@ function FirstStart(props: FirstStartProps) {
     ],
   }));
   return (
-    <Screen section="home" header={<Languages />} actions={actions} acceptsText={field !== 'experience'}>
-      <Column width={width} alignSelf="center" marginTop={Math.max(0, Math.floor(spare * 0.4))}>
+    <Screen
+      section="home"
+      header={index > 0 ? <Box height={1} /> : undefined}
+      actions={actions}
+      acceptsText={field !== 'experience'}
+    >
+      <Languages />
+      <Column width={width} alignSelf="center" marginTop={Math.max(0, Math.floor(spare * 0.4) - 1)}>
         {spare >= 0 && <Logo skillCount={props.skillCount} />}
         <Panel
           title={app.translate(`firstStart.questions.${field}`)}

@@ -29,6 +29,8 @@ function formatCause(app: App, { hidesFault, ...cause }: PlanItem['cause']): str
   const { translations } = app.deps;
   if (hidesFault) return app.translate('home.causes.incident');
 
+  if (cause.kind === 'lost-test') return app.translate('home.causes.lost-test', { points: cause.points });
+
   const days = 'daysAgo' in cause ? cause.daysAgo : 0;
   return app.translate(`home.causes.${cause.kind}`, {
     ...cause,

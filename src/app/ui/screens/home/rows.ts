@@ -40,6 +40,7 @@ export interface HomeRow {
   slip?: SlipKind;
   /** The item cannot count yet, so the row is not offered. */
   isWaiting?: boolean;
+  isOptional?: boolean | undefined;
   run(): void;
 }
 
@@ -75,7 +76,8 @@ export function toItemRow(app: App, item: PlanItem): HomeRow {
     kind === 'tutorial' &&
     app.session.tutorial.list().some(({ tutorial, state }) => tutorial.id === item.id && state === 'started');
   const points = 'points' in cause ? cause.points : 0;
-  const outcome = mark && cause.kind !== 'done' ? app.translate(`home.states.${cause.kind}`, { points }) : '';
+  const state = cause.kind === 'lost-test' && cause.isRepaired ? 'repaired' : cause.kind;
+  const outcome = mark && cause.kind !== 'done' ? app.translate(`home.states.${state}`, { points }) : '';
   const time = app.translate(item.optional ? 'home.optional' : 'home.minutes', { count: targetOf(item) });
   return {
     kind: app.translate(`home.kinds.${labelOf(item)}`),
@@ -83,6 +85,7 @@ export function toItemRow(app: App, item: PlanItem): HomeRow {
     right: outcome || (mark ? '' : isStarted ? app.translate('home.states.in-progress') : time),
     mark,
     isFinished: !isToDo(item),
+    isOptional: item.optional,
     isNext: cause.kind === 'in-progress',
     about: describeItem(app, item),
     ...(cause.kind === 'slip-habit' && { slip: cause.slip }),

@@ -30,7 +30,9 @@ export function readToday(app: App): StudyPlan {
   const open = app.session.current();
   const items = plan.items.map((item): PlanItem => {
     const isOpen = isPending(item) && open?.solved === false && isAttemptAt(open, item);
-    const { opensAt: _, ...started } = item;
+    // A task that the user has started keeps the day open, also after the daily time.
+    const { opensAt: _, optional, ...rest } = item;
+    const started = optional && item.kind === 'tutorial' ? { ...rest, optional } : rest;
     return isOpen ? { ...started, cause: { kind: 'in-progress' } } : item;
   });
   return { ...plan, items };

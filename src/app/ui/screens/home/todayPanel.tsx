@@ -1,6 +1,6 @@
 // The list of the day: what is done, and what is left to do. Once nothing is left, it is tomorrow's list.
 import { useMemo, useState } from 'react';
-import { maxStars, type PlanItem, type StudyPlan, targetOf } from '#practice/progress/study/index.ts';
+import { type PlanItem, type StudyPlan, targetOf } from '#practice/progress/study/index.ts';
 import { isAttemptAt, type ProgressSnapshot } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
@@ -8,8 +8,9 @@ import { List } from '../../frame/list.tsx';
 import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
 import { firstVisibleRow } from '../../frame/scrollView.tsx';
 import { Lines } from '../../frame/text.tsx';
-import { renderMark, renderSegments, renderStars } from '../../text/glyphs.ts';
+import { renderMark, renderSegments } from '../../text/glyphs.ts';
 import { renderListRows } from '../../text/listRows.ts';
+import { formatStarCount } from '../../text/stars.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { findOpenWork, formatMinutes, type HomeRow, type RepairsRow, toItemRow, toListRows } from './rows.ts';
 import { isDone, isToDo, isUnsolved } from './today.ts';
@@ -39,7 +40,7 @@ const createNewDateRow = (app: App): HomeRow => ({
 function addStars({ theme }: App, row: HomeRow, count = 0): HomeRow {
   if (count === 0) return row;
 
-  const stars = count > maxStars ? `${count} ${renderStars(1, theme, 1)}` : renderStars(count, theme, count);
+  const stars = formatStarCount(count, { theme });
   return { ...row, right: row.right ? `${theme.quiet(row.right)}  ${stars}` : stars };
 }
 
@@ -69,14 +70,16 @@ export function useDayList(
     const stars = snapshot.countStars(done);
     // An exam that has used up the day leaves its repairs as the only work of today.
     const leads = tomorrow !== undefined && repairs?.isOfToday;
+    // A missed mock exam is optional, but stays on top.
+    const last = items.filter(({ optional, kind }) => optional && kind !== 'exam');
     return {
       rows: [
         ...(open ? [open] : []),
         ...(snapshot.isAfterExam ? [createNewDateRow(app)] : []),
         ...(repairs && leads ? [repairs] : []),
-        ...items.filter(({ optional }) => !optional).map((item) => toItemRow(app, item)),
+        ...items.filter((item) => !last.includes(item)).map((item) => toItemRow(app, item)),
         ...(repairs && !leads ? [repairs] : []),
-        ...items.filter(({ optional }) => optional).map((item) => toItemRow(app, item)),
+        ...last.map((item) => toItemRow(app, item)),
       ],
       finished: done.map((item, i) => addStars(app, toItemRow(app, item), stars[i])),
     };
@@ -84,6 +87,7 @@ export function useDayList(
   const selected =
     rows.find((row) => row === chosen) ??
     rows.find(({ isNext }) => isNext) ??
+    rows.find(({ isWaiting, isOptional }) => !isWaiting && !isOptional) ??
     rows.find(({ isWaiting }) => !isWaiting) ??
     rows[0];
   return { plan, tomorrow, rows, finished, selected, select };
@@ -105,29 +109,16 @@ export function renderDayDone({ items }: StudyPlan, { theme, translations, width
   return items.length === 0 ? [] : hangIndent(`${renderMark(count > 0 ? 'partial' : 'passed', theme)} `, text);
 }
 
-/** A narrower window has no room to say where the time has gone. */
-const minNoteColumns = 76;
-
 /** Counts the finished items unless all of them are shown. */
 function formatNote(app: App, { plan, tomorrow }: DayList, shownCount: number): string {
   if (tomorrow) return formatMinutes(app, sumTargets(tomorrow));
   const { length: count } = plan.items.filter(isDone);
   const done = count > shownCount ? `${app.translate('home.done', { count })} · ` : '';
-  return app.theme.quiet(
-    done +
-      formatTimeLeft(
-        app,
-        plan,
-        plan.extraMinutes > 0 && app.size.columns >= minNoteColumns ? 'home.toGoAfterOther' : 'home.toGo',
-      ),
-  );
+  return app.theme.quiet(done + formatTimeLeft(app, plan, 'home.toGo'));
 }
 
-/** The time also falls with work that is not on the list. */
-function formatTimeLeft(app: App, { items, extraMinutes }: StudyPlan, key: string): string {
-  const count = sumTargets(items.filter(isToDo)) - extraMinutes;
-  return count > 0 ? app.translate(key, { count, other: extraMinutes }) : app.translate('home.timeUsed');
-}
+const formatTimeLeft = (app: App, { minutesLeft: count }: StudyPlan, key: string): string =>
+  count > 0 ? app.translate(key, { count }) : app.translate('home.timeUsed');
 
 /** One segment for each item of the day, and the time that is left. */
 export function formatDayProgress(app: App, plan: StudyPlan): string {

@@ -13,6 +13,7 @@ import { renderSegments } from '../../text/glyphs.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
 import { fitToWidth } from '../../text/width.ts';
 import { startDrills } from '../drill/start.ts';
+import { toLossRow } from '../home/rows.ts';
 import { openLab } from '../lab/start.ts';
 import { openTutorial } from '../sandbox/open.ts';
 import { type PredictionAnswers, renderMissedPredictions, tutorialText } from '../tutorial/text.ts';
@@ -51,12 +52,25 @@ function renderCommands({ steps }: Tutorial, { theme, width, translations }: Tex
   });
 }
 
-/** Today's next item comes first. The tutorial's drills, its lab and the next tutorial follow, each only once. */
-function listNextRows(app: App, tutorial: Tutorial): NextRow[] {
+/** The lost task whose result has offered the tutorial. Call it before the tutorial is finished. */
+function listLostTaskRows(app: App, tutorial: Tutorial): NextRow[] {
+  const { progress } = app.session;
+  const task = progress.findTaskBehindLesson(tutorial.id);
+  const loss =
+    task && progress.snapshot().losses.find((one) => one.next === 'repair' && one.findTask()?.id === task.id);
+  if (!loss) return [];
+
+  const { title, run } = toLossRow(app, loss);
+  return [{ kind: 'lab', title, minutes: task.minutes, run }];
+}
+
+/** The lost task comes first, and then today's next item. The tutorial's drills, its lab and the next tutorial follow, each only once. */
+function listNextRows(app: App, tutorial: Tutorial, lost: readonly NextRow[]): NextRow[] {
   const { translations } = app.deps;
   const following = app.session.tutorial.following(tutorial.id);
   const title = tutorialText(translations, tutorial, 'title');
   const rows: NextRow[] = [
+    ...lost,
     nextPlanRow(app, { kind: 'tutorial', id: tutorial.id }),
     { kind: 'drill', title, run: () => startDrills(app, `tutorial-${tutorial.id}`) },
   ];
@@ -145,9 +159,10 @@ export function finishTutorial(
   const tutorial = session.tutorial.current().lab;
   const all = session.tutorial.list();
   const index = all.findIndex((one) => one.tutorial.id === tutorial.id);
+  const lost = listLostTaskRows(app, tutorial);
   const isCleaned = session.tutorial.finish();
   const { skills } = session.progress.changesOf({ kind: 'tutorial', id: tutorial.id });
-  const outcome = { tutorial, time, isCleaned, skills, answers, rows: listNextRows(app, tutorial) };
+  const outcome = { tutorial, time, isCleaned, skills, answers, rows: listNextRows(app, tutorial, lost) };
   const position = app.translate('result.tutorialPosition', { n: index + 1, of: all.length });
   return { view: () => <TutorialResult {...outcome} position={position} /> };
 }
