@@ -24,6 +24,16 @@ const buildVaultletCrd = () =>
           enum: ['shamir', 'transit', 'pkcs11'],
           default: 'shamir',
         },
+        audit: {
+          ...stringSchema(
+            'Where requests are logged: to the container log (stdout), or to the system log of the node (syslog).',
+          ),
+          enum: ['stdout', 'syslog'],
+        },
+        reads: {
+          ...stringSchema('Which members serve reads: only the leader (consistent), or every member (stale).'),
+          enum: ['consistent', 'stale'],
+        },
       },
     },
     status: { type: 'object', properties: { phase: stringSchema(), ready: stringSchema() } },

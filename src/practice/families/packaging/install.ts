@@ -153,7 +153,8 @@ function describeInstall({ release, appVersion, fileValues, flagValues }: Instal
 const shapeOfInstall = ({ appVersion, fileValues, flagValues }: InstallSpec) => [
   appVersion && 'app-version',
   fileValues.length > 0 && 'file',
-  ...flagValues.map(({ key }) => key),
+  // A retest keeps the shape, and must be free to need another key of `bridge`.
+  ...flagValues.map(({ key }) => key).filter((key) => !key.startsWith('bridge.')),
 ];
 
 const listInstallAlternatives = (release: HelmRelease, flags: string): Subtask['also'] => [
@@ -385,7 +386,7 @@ function listTemplateMistakes(spec: InstallSpec, hasCrds: boolean): TaskContent[
       ? taskScript(
           'skip-crds',
           'The CRDs are still rendered. `--skip-crds` does not affect CRDs that are templates.',
-          command('template', '--skip-crds', { values: [] }),
+          command('template', '--skip-crds', { values: spec.flagValues.filter((each) => each !== withoutCrds) }),
         )
       : taskScript(
           'defaults',
@@ -450,18 +451,22 @@ function buildTemplateTask(spec: InstallSpec): TaskContent {
   );
 }
 
+/** A value of the chart `flagship`, which varies so that a retest needs another key. */
+function drawBridgeValue(draw: TaskDraw): ChartValue {
+  const value = draw.pick(drawChartValues(draw).filter(({ key }) => /^(replicaCount|service\.)/.test(key)));
+  return { ...value, key: `bridge.${value.key}`, effect: `${value.effect} for the component \`bridge\`` };
+}
+
 export const templateGoal = defineGoal<InstallSpec>({
   id: 'template',
   draw(draw, level) {
     const spec = drawInstallSpec(draw, level);
     if (level !== 2 || draw.chance()) return spec;
-    const release = {
-      ...spec.release,
-      chart: 'flagship' as const,
-      version: chartVersions.flagship[draw.pick([0, 1])],
-      values: [withoutCrds],
-    };
-    return { release, fileValues: [], flagValues: [withoutCrds], hasNamespace: false };
+
+    const version = chartVersions.flagship[draw.pick([0, 1])];
+    const values = [drawBridgeValue(draw), withoutCrds];
+    const release = { ...spec.release, chart: 'flagship' as const, version, values };
+    return { release, fileValues: [], flagValues: values, hasNamespace: false };
   },
   outline: (spec) => ({
     title: 'Render a Helm chart to a file',

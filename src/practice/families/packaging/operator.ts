@@ -38,15 +38,28 @@ interface OperatorSpec {
   namespace: string;
   members: number;
   seal?: 'transit' | 'pkcs11';
+  option?: StoreOption | undefined;
 }
 
 const sealMethods = { transit: 'another store', pkcs11: 'a hardware security module' };
 
-const storeManifest = ({ name, namespace }: OperatorSpec, members: number, seal?: string): Manifest => ({
+/** The field varies as well as its value, so that a retest needs another lookup. */
+const storeOptions = [
+  { field: 'audit', value: 'stdout', effect: 'log its requests to the container log' },
+  { field: 'audit', value: 'syslog', effect: 'log its requests to the system log of the node' },
+  { field: 'reads', value: 'consistent', effect: 'serve reads only from the leader' },
+  { field: 'reads', value: 'stale', effect: 'serve reads from every member' },
+];
+
+type StoreOption = (typeof storeOptions)[number];
+
+const toFields = (option: StoreOption | undefined) => option && { [option.field]: option.value };
+
+const storeManifest = ({ name, namespace, option }: OperatorSpec, members: number, seal?: string): Manifest => ({
   apiVersion: 'keeper.example.com/v1',
   kind: 'Vaultlet',
   metadata: { name, namespace },
-  spec: { members, seal },
+  spec: { members, seal, ...toFields(option) },
 });
 
 function installOperator({ release }: OperatorSpec): Subtask {
@@ -76,15 +89,16 @@ function installOperator({ release }: OperatorSpec): Subtask {
 const operatorNote = 'The operator watches this object, and creates or updates the Pods to match it.';
 
 function configureStore(spec: OperatorSpec): Subtask {
-  const { name, namespace, members, seal, exists } = spec;
+  const { name, namespace, members, seal, option, exists } = spec;
+  const more = option ? ` Configure it to ${option.effect}.` : '';
   const target = { resource: 'vaultlets.keeper.example.com', namespace, name };
   const settings = `${members} members${seal ? `, and is unsealed (unlocked) automatically by ${sealMethods[seal]}` : ''}`;
   return {
     id: 'store',
     steps: [
       exists
-        ? `Change the secret store ${code(name)} in namespace ${code(namespace)} so that it has ${settings}.`
-        : `Using the operator's custom resource, create a secret store ${code(name)} in namespace ${code(namespace)} that has ${settings}.`,
+        ? `Change the secret store ${code(name)} in namespace ${code(namespace)} so that it has ${settings}.${more}`
+        : `Using the operator's custom resource, create a secret store ${code(name)} in namespace ${code(namespace)} that has ${settings}.${more}`,
     ],
     passage: 'operators#create-a-custom-resource',
     checks: [
@@ -107,18 +121,38 @@ function configureStore(spec: OperatorSpec): Subtask {
                 ),
               ]
             : []),
+          ...(option
+            ? [
+                asSetting(
+                  'option',
+                  'The store has the other required setting',
+                  expectValue(
+                    `object.spec.?${option.field}.orValue("not set")`,
+                    option.value,
+                    `a store that is set to ${option.effect}`,
+                  ),
+                ),
+              ]
+            : []),
         ],
       },
     ],
     inspect: script(
       stepComment('Find the kind and its fields'),
       withOutput("kubectl api-resources | grep -E 'NAME|keeper'", tableColumns('APIVERSION', 'KIND')),
-      withOutput('kubectl explain vaultlet.spec', '^ {2}members|of members', seal && 'seal|shamir|transit|pkcs11'),
+      withOutput(
+        'kubectl explain vaultlet.spec',
+        '^ {2}members|of members',
+        seal && 'seal|shamir|transit|pkcs11',
+        option && `${option.field}|${option.value}`,
+      ),
     ),
     run: script(
       stepComment(`${exists ? 'Edit' : 'Write'} the custom resource`, operatorNote),
       exists
-        ? patchCommand(`vaultlet ${name} -n ${namespace} --type=merge`, { spec: { members, seal } })
+        ? patchCommand(`vaultlet ${name} -n ${namespace} --type=merge`, {
+            spec: { members, seal, ...toFields(option) },
+          })
         : applyCommand(storeManifest(spec, members, seal)),
     ),
     wrong: [
@@ -235,7 +269,7 @@ function buildOperatorTask(spec: OperatorSpec): TaskContent {
     ],
     hints: [gradedBy('`kubectl api-resources` lists the kinds that the installed CRDs define.', 'store')],
     setup: [namespaceManifest(namespace)],
-    ...(exists && { files: { 'store.yaml': JSON.stringify(storeManifest(spec, 1)) } }),
+    ...(exists && { files: { 'store.yaml': JSON.stringify(storeManifest({ ...spec, option: undefined }, 1)) } }),
     prepare: [
       !isMissing && prepareRelease(release),
       'settle',
@@ -265,7 +299,7 @@ export const operatorGoal = defineGoal<OperatorSpec>({
       name: draw.name(serverNames),
       namespace: draw.name(namespaceNames),
       members: draw.int(2, 3),
-      ...(level > 1 && { seal: draw.pick(['transit', 'pkcs11']) }),
+      ...(level > 1 && { seal: draw.pick(['transit', 'pkcs11']), option: draw.pick(storeOptions) }),
     };
   },
   outline: ({ operator, exists, seal }) => ({
