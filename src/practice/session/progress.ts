@@ -1,8 +1,6 @@
 // The user's readiness, plan and statistics, and the export and import of the progress.
-
 import { didYouMean } from '#lib/formats/editDistance.ts';
-import type { LabOutline } from '../labs/index.ts';
-import { chooseIncidentSeed, type Drill, type IncidentOptions } from '../labs/index.ts';
+import { chooseIncidentSeed, type Drill, type IncidentOptions, type LabOutline } from '../labs/index.ts';
 import type { SlipSentence } from '../labs/slips.ts';
 import {
   dailyMinutesRange,

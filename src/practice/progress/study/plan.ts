@@ -109,8 +109,8 @@ function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): voi
   }
   if (daysLeft === 1) list.addSlipHabits();
   list.addCarelessLosses();
-  const mockExam = findDueMockExam(model);
-  const needsPlacement = !mockExam && needsPlacementTest(model);
+  const needsPlacement = !mockExams.some(({ date }) => date === today) && needsPlacementTest(model);
+  const mockExam = needsPlacement ? undefined : findDueMockExam(model);
   const isInFinalDays = daysLeft !== null && daysLeft <= finalDays;
   const isBeforeMockExam = mockExams.some(({ date }) => date === formatDay(model.today + 1));
 

@@ -136,6 +136,15 @@ it('keeps a missed mock exam above the exercises, but not on the day before the 
   ]);
 });
 
+it('keeps the first exam for a user who has only drilled while a mock exam was due', () => {
+  const student = new Student();
+  student.drill('dr-uncordon');
+  student.sleep(10);
+  student.progress.setGoal({ experience: 'some', examDate: '2026-03-24' });
+  const exams = student.progress.plan().items.filter(({ kind }) => kind === 'exam');
+  expect(exams.map(({ id }) => id)).toEqual(['placement']);
+});
+
 it('gives the record as the reason for a sprint', () => {
   const student = new Student();
   for (const { id } of fixedCatalog.drills) student.drill(id);
