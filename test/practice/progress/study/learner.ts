@@ -307,10 +307,16 @@ export class Learner {
     for (const lab of labs) this.learn(lab);
   }
 
+  /** Stops when the daily time is spent, except for exams and pages. */
   private followPlan(onDone?: (item: PlanItem) => void): void {
-    for (const item of buildStudyPlan(new StudyModel(this.sources)).items.filter(isPending)) {
+    const { items, minutes } = buildStudyPlan(new StudyModel(this.sources));
+    const end = this.now + minutes * minute;
+    for (const item of items.filter(isPending)) {
+      if (this.now >= end && item.kind !== 'exam' && item.kind !== 'page') continue;
+
       const tutorial = catalog.tutorials.find(({ id }) => item.kind === 'tutorial' && id === item.id);
       if (tutorial) {
+        this.now += tutorial.minutes * minute;
         finishTutorial(this.progress, tutorial, this.now);
         this.learn(tutorial);
       } else if (item.kind === 'exam') this.takeExam(item);
