@@ -134,6 +134,7 @@ it('has the marks of a sprint in its header, and no speed for one that was aband
   const offered = ['dr-uncordon', 'dr-delete-fast'];
   const { frame, type, enter, runner, app } = await openRound(80, 24, 'sprint', 'en', offered);
   app.origin = 'drills';
+  expect(frame().replace(/\s+/g, ' ')).toContain('F4 skips to the next goal. The solutions come at the end.');
   await type('\r');
   const [name, namespace] = [...runner.view().goal.matchAll(/`(.*?)`/g)].map(([, word]) => word);
   await enter(4, `k uncordon ${name}; k delete po ${name} -n ${namespace} --now`);

@@ -7,6 +7,7 @@ import { renderStanding } from '#app/ui/text/estimate.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { stripStyles, widthOf } from '#app/ui/text/width.ts';
 import { isPending, type Readiness } from '#practice/progress/study/index.ts';
+import { readBuiltInCatalog } from '../../practice/progress/study/catalog.ts';
 import { Student } from '../../practice/progress/study/student.ts';
 import { fakeMachine } from './fakes.ts';
 import { createBusyStudent, openHome } from './study.ts';
@@ -62,6 +63,23 @@ it.each([
   expect(frame()).toMatchSnapshot('exercises');
   await type(keys.escape, keys.escape);
   expect(frame()).toBe(home);
+});
+
+it('ticks a past day with any practice, and marks a lost test by its score and its repair', async () => {
+  const student = new Student({}, readBuiltInCatalog());
+  student.progress.setGoal({ experience: 'some', examDate: '2026-03-14', minutes: 45 });
+  student.takeExam('placement');
+  student.sleep();
+  student.test('gen-storage-2-14', { points: 40 });
+  student.attempt('gen-storage-2-14');
+  student.test('gen-cluster-2-42110', { points: 84 });
+
+  const { frame } = await openHome(student, 120, 36);
+  expect(frame()).toContain('Mon ✓  [Tue]');
+  expect([...frame().matchAll(/^ (\S) Test .* (\d+ of 100[, a-z]*?)(?: {2}|$)/gm)].map((row) => row.slice(1))).toEqual([
+    ['✓', '40 of 100, repaired'],
+    ['~', '84 of 100'],
+  ]);
 });
 
 it('counts skills after the first exam, and says what the estimate needs', async () => {

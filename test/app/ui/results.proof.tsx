@@ -12,6 +12,7 @@ import { computeRoundTotals } from '#practice/session/drills/rounds.ts';
 import type { DrillResult, DrillRound } from '#practice/session/index.ts';
 import { listScriptSteps } from '#practice/walkthrough/derive.ts';
 import { sampleDiagnosis } from '../../practice/diagnosis/sample.ts';
+import { readBuiltInCatalog } from '../../practice/progress/study/catalog.ts';
 import { Student } from '../../practice/progress/study/student.ts';
 import { openHome } from './study.ts';
 import { keys, waitForStableFrame } from './window.tsx';
@@ -88,6 +89,25 @@ it('shows the cells that a tutorial has filled, but not when it is repeated', as
   app.show(finishTutorial(app));
   await waitForStableFrame();
   expect(frame()).not.toMatch(/Now practiced|Finished in/);
+});
+
+it('leads from a tutorial back to the lost task that has offered it', async () => {
+  const student = new Student({}, readBuiltInCatalog());
+  student.progress.setGoal({ experience: 'some' });
+  const id = 'gen-cluster-2-42110';
+  student.test(id, { points: 40 });
+  const { tutorial } = student.session;
+  const lab = tutorial.find(student.progress.findLessonAfter('test', id)!.id);
+  vi.spyOn(tutorial, 'current').mockReturnValue({ ...tutorial.current(), lab });
+  vi.spyOn(tutorial, 'finish').mockImplementation(() => {
+    student.complete({ kind: 'tutorial', id: lab.id });
+    return false;
+  });
+
+  const { app, frame } = await openHome(student, 80, 24);
+  app.show(finishTutorial(app));
+  await waitForStableFrame();
+  expect(/ Next ─.*\n ▌ (\S+) +(.*?) +\d+ min\n/.exec(frame())?.slice(1)).toEqual(['Lab', student.outline(id).title]);
 });
 
 const failedCheck: CheckResult = {

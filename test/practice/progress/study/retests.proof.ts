@@ -7,6 +7,7 @@ import { loadTranslations } from '#app/content/translations.ts';
 import { createTheme } from '#app/ui/text/theme.ts';
 import { stripStyles } from '#app/ui/text/width.ts';
 import { deepEqual } from '#lib/json.ts';
+import { withoutComments } from '#practice/labs/difference.ts';
 import { drawIncident } from '#practice/labs/incidents/draw.ts';
 import { parseIncidentId } from '#practice/labs/index.ts';
 import { drawValues } from '#practice/labs/values.ts';
@@ -66,6 +67,29 @@ describe('an open loss', () => {
     expect(listLosses(student)).toEqual([]);
     expect(student.progress.changesOf({ kind: 'test', id: retest!.id }).wonBack).toBe(1);
     expect(student.progress.snapshot().listDayFacts()[0]).toEqual({ kind: 'wonBack', count: 1 });
+  });
+
+  it('opens the day with one retest, and leaves the others behind what is new', () => {
+    const student = createStudent(120);
+    for (const id of [restore, 'gen-packaging-2-436037']) {
+      student.test(id, { points: 40 });
+      student.attempt(id);
+    }
+    student.sleep(3);
+
+    const isRetest = listPending(student).map(({ cause }) => cause.kind === 'retest');
+    expect([isRetest.slice(0, 2), isRetest.filter(Boolean).length]).toEqual([[true, false], 2]);
+  });
+
+  it.each([436037, 436042, 436052, 436057])('is retested with other hidden values: gen-packaging-2-%i', (seed) => {
+    const id = `gen-packaging-2-${seed}`;
+    const { student, retest } = loseAndFindRetest(id, { points: 0 });
+    const listValues = (task: string): string[] =>
+      withoutComments(buildTask(student.store, task)!.solution).match(
+        /pkcs11|transit|stdout|syslog|consistent|stale/g,
+      )!;
+
+    expect(listValues(retest.id).filter((value) => listValues(id).includes(value))).toEqual([]);
   });
 
   it('does not stop the test of another subject of its skill, which is then not repeated', () => {
@@ -543,9 +567,18 @@ describe('a lesson', () => {
     expect(student.progress.findLessonAfter('test', id)?.id).toBe(tutorial);
   });
 
-  it('follows a solve with the solution for a week, but no partial score', () => {
+  it.each([
+    [{ points: 65 }, 'etcd'],
+    [{ points: 40, slips: [{ kind: 'namespace' as const, points: 60 }] }, undefined],
+  ])('follows a test below the pass mark, unless slips explain it: %j', (result, tutorial) => {
     const student = createStudent();
-    student.test(restore, { points: 40 });
+    student.test(restore, result);
+    expect(student.progress.findLessonAfter('test', restore)?.id).toBe(tutorial);
+  });
+
+  it('follows a solve with the solution for a week, but no passing score', () => {
+    const student = createStudent();
+    student.test(restore, { points: 66 });
     student.attempt('ca-rbac-subresources', { helped: true });
     expect(student.progress.findLessonAfter('test', restore)).toBeUndefined();
 

@@ -63,7 +63,10 @@ describe.each([
     expect(days.flat().map(({ kind }) => kind)).toEqual(
       expect.arrayContaining(['drill', 'lab', 'incident', 'test', 'exam']),
     );
-    expect(days.filter((items) => items[0]?.kind !== 'exam' && sumMinutes(items) > 45)).toEqual([]);
+    const exercises = days.map((items) =>
+      items.filter(({ optional, cause }) => !optional && cause.kind !== 'mock-exam'),
+    );
+    expect(exercises.filter((items) => sumMinutes(items) > 45)).toEqual([]);
   });
 });
 
