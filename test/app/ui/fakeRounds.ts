@@ -346,6 +346,7 @@ export function fakeProgress(labs: readonly Lab[]): ProgressTracker {
     slipsOfOpenLab: () => unused.slipsOfOpenLab(),
     slipsOfExam: (at: number) => unused.slipsOfExam(at),
     findLessonAfter: () => undefined,
+    findTaskBehindLesson: () => undefined,
     isNewUser: false,
   };
   return fake as Partial<ProgressTracker> as ProgressTracker;

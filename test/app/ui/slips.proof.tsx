@@ -56,9 +56,9 @@ it('lets the minutes fall with work that is not on the list', async () => {
   student.sleep();
   const { app, frame, type } = await openHome(student, 80, 24);
   const readMinutes = (): number => Number(/(\d+) min left/.exec(frame())?.[1]);
-  const before = readMinutes();
-  student.drill('dr-role');
+  expect(readMinutes()).toBeGreaterThan(10);
+  student.test('ca-rbac-subresources', { time: 50 * 60_000 });
   app.navigate('home');
   await type('');
-  expect(readMinutes()).toBe(before - 1);
+  expect(readMinutes()).toBe(10);
 });
