@@ -13,7 +13,7 @@ inject:
     kubectl set resources deployment __TIER__ -n __NS__ -c __TIER__ --requests=memory=2Mi --limits=memory=2Mi
     kubectl delete -n __NS__ $old --wait=false
 evidence:
-  run: kubectl describe pods -n __NS__ -l app=__TIER__
+  run: kubectl describe pods -n __NS__ -l app=__TIER__ --show-events=true
   pattern: OOM-killed
   isError: true
 investigation: |
