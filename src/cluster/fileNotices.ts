@@ -13,7 +13,9 @@ export function recordFileNotices({ base, hosts, pki }: ClusterState): void {
   for (const host of [base, ...hosts]) {
     recordIgnoredRules(host);
     const keys = host.files['/etc/kubernetes/pki/sa.pub']?.text ?? '';
-    if (keys.includes('PUBLIC KEY') && !keys.includes(pki.serviceAccountPublicKey.trim()))
+    // A cluster that the user has initialized has another CA, and had these keys from the start.
+    const isOriginalCluster = host.files['/etc/kubernetes/pki/ca.crt']?.text === pki.ca;
+    if (isOriginalCluster && keys.includes('PUBLIC KEY') && !keys.includes(pki.serviceAccountPublicKey.trim()))
       recordNotices(host, [keyNotice]);
   }
 }

@@ -55,6 +55,7 @@ const cases: Record<string, string[]> = {
     'iptables -A INPUT -p tcp --dport 2379 -j DROP',
   ],
   'new ServiceAccount keys': ['rm /etc/kubernetes/pki/sa.*; kubeadm init phase certs sa 2> /dev/null'],
+  'the keys of a new cluster': ['kubeadm reset -f > /dev/null 2>&1; kubeadm init > /dev/null 2>&1; echo $?'],
   'a kubelet without resolvConf': [
     'grep resolvConf /var/lib/kubelet/config.yaml; systemctl restart kubelet; sleep 5',
     'sed -i /^resolvConf/d /var/lib/kubelet/config.yaml; systemctl restart kubelet; sleep 5',
