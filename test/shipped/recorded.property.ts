@@ -13,7 +13,11 @@ const sessions = topics.clients.flatMap(sessionsOf);
 class ReplayingUser extends ShippedUser {
   override type(line: string, input?: string) {
     this.commandTime = commandTime(line);
-    const result = super.type(line, input);
+    // A script may change such a file only with the flag.
+    const result = super.type(
+      line.replace(/^export KUBECONFIG=([^:;]+); kubectl config/, 'kubectl --kubeconfig $1 config'),
+      input,
+    );
     const notice = /^cka-lab: KUBECONFIG names .*\n/gm;
     return { ...result, stdout: result.stdout.replace(notice, ''), stderr: result.stderr.replace(notice, '') };
   }
