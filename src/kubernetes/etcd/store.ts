@@ -1,6 +1,7 @@
 // A revisioned key-value store with etcd's semantics: every write has a revision, history can be watched and compacted.
 // Values are JSON values (the API server's objects) and are never changed in place.
 
+import { findPartitionPoint } from '#lib/search.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { EtcdAlarmMember } from '#lib/wire/etcd.ts';
 import { findNextExpiry, type Lease } from './leases.ts';
@@ -184,14 +185,8 @@ export class Etcd {
   eventsAfter(revision: number): readonly StoredEvent[] {
     if (revision < this.state.compacted) throw new CompactedError(this.state.compacted);
     const events = this.state.events;
-    let low = 0;
-    let high = events.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((events[middle] as StoredEvent).revision <= revision) low = middle + 1;
-      else high = middle;
-    }
-    return low === 0 ? events : events.slice(low);
+    const first = findPartitionPoint(events, (event) => event.revision <= revision);
+    return first === 0 ? events : events.slice(first);
   }
 
   /** Discards the events up to and including `revision`. */
@@ -281,13 +276,6 @@ export class Etcd {
 
   /** Returns the index of `key` in the sorted keys, or its insertion point. */
   private searchKey(key: string): number {
-    let low = 0;
-    let high = this.sorted.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.sorted[middle] as string) < key) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return findPartitionPoint(this.sorted, (other) => other < key);
   }
 }

@@ -1,4 +1,5 @@
 // The simulation's event queue. It records which process reconciles which key and when, but never the action to take.
+import { findPartitionPoint } from '../search.ts';
 
 /** A point in simulated time: milliseconds since 1970-01-01T00:00:00Z. */
 export type Instant = number;
@@ -88,13 +89,6 @@ export class EventQueue {
   }
 
   private insertionIndex(entry: EventQueueEntry): number {
-    let low = 0;
-    let high = this.entries.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (isEarlier(this.entries[middle] as EventQueueEntry, entry)) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return findPartitionPoint(this.entries, (other) => isEarlier(other, entry));
   }
 }
