@@ -96,7 +96,7 @@ export class FileAppender {
   private store(text: string): void {
     const { files, path } = this;
     try {
-      files.write(path, files.read(path) + text);
+      files.write(path, files.read(path) + text, text);
     } catch (error) {
       if (isDiskFull(error) && this.written > maxStoredFillerBytes) this.dropContents();
       throw error;

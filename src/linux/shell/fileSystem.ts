@@ -30,7 +30,8 @@ export interface ShellFileSystem {
   /** The sorted names in a directory; undefined if the directory does not exist. */
   names(path: string): string[] | undefined;
   read(path: string): string;
-  write(path: string, text: string): void;
+  /** `added` is the end of `text`, if the write only appends it. */
+  write(path: string, text: string, added?: string): void;
   /**
    * Sets a file's size without storing its zeros, and returns how many bytes fit on the disk. `whole` allocates
    * everything or fails; `sparse` needs no space; `extend` is for a stream. These keep the file's text as its beginning.
@@ -46,9 +47,15 @@ export interface ShellFileSystem {
   touch(path: string, at?: Instant): void;
   /** Whether the user may read, write or execute the file. */
   allows(path: string, access: 'r' | 'w' | 'x'): boolean;
-  /** Returns how a file differs from what a follower has seen, if that is cheaper than reading it. */
-  readSince?(path: string, seen: string): FileGrowth;
+  /** Set if following a file is cheaper than reading it again. */
+  follow?(path: string): FileFollower;
 }
+
+/**
+ * Returns how a file differs from the text that the caller has seen, including the results of earlier calls. With
+ * `isOnlyPrinted`, nothing in the machine depends on when the new text arrives.
+ */
+export type FileFollower = (seen: string, isOnlyPrinted: boolean) => FileGrowth;
 
 /** The text that was appended to a file, or its whole contents if it was truncated or rewritten. */
 export interface FileGrowth {

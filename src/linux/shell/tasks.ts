@@ -212,6 +212,11 @@ export class TaskScheduler<Call> {
     }
   }
 
+  /** Whether there is only one task, and so no job and no pipeline. */
+  get hasSingleTask(): boolean {
+    return this.all.size === 1;
+  }
+
   /** The running background tasks. */
   get background(): ShellTask[] {
     return [...this.all].filter(({ background, done, isStopped }) => background && !done && !isStopped);

@@ -135,7 +135,9 @@ class ScriptRunner implements ProgramRunner {
     const end = ending?.at ?? (live.isLast && !live.isExitPredicted ? live.until : 'goes on');
     const lines = chunksToLines(world.chunks, live.start.past?.from?.open, end);
 
-    const past = (world.replayLog as ReplayLog).toSavedState(live.until, world.from);
+    const replayLog = world.replayLog as ReplayLog;
+    replayLog.joinFollowedText();
+    const past = replayLog.toSavedState(live.until, world.from);
     const unfinished = end === 'goes on' && world.open.stdout;
     return {
       past: unfinished ? { ...past, unfinished } : past,

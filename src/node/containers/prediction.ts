@@ -151,13 +151,17 @@ function predictScript(start: ContainerStartContext, image: Image): ContainerPro
   };
   const { child } = world;
   /**
-   * An infinite loop that writes files will write again after the few simulated iterations, so simulate it for as long
-   * again as it has already run.
+   * An infinite loop that writes files will write again after the few simulated iterations. So simulate it until its
+   * next write, but at most for as long again as it has already run.
    */
   const writtenAfter = (at: Instant): readonly FileChange[] => {
-    const isOver = result.halted !== 'endless' || world.files.written.length === 0;
-    return (isOver ? world : upTo(afterAwakeTime(start, at, Math.max(world.age, awakeBetween(start, start.at, at)))))
-      .files.written;
+    if (result.halted !== 'endless' || world.files.written.length === 0) return world.files.written;
+
+    const maxSpan = Math.max(world.age, awakeBetween(start, start.at, at));
+    for (let span = Math.max(1, world.age); ; span *= 2) {
+      const { written } = upTo(afterAwakeTime(start, at, Math.min(span, maxSpan))).files;
+      if (span >= maxSpan || written.some((change) => change.at > at)) return written;
+    }
   };
   const usage = child ? child.usage : world.isBusy ? () => world.usage() : undefined;
   return {

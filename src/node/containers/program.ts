@@ -242,6 +242,15 @@ export interface FileChange {
   uid?: number;
   /** The size in bytes of a large file whose contents are not stored. */
   size?: number;
+  /** Set if the write has only appended text. It is not saved. */
+  append?: AppendedText;
+}
+
+/** Lets a follower get the new text without reading the file, which would copy its whole contents. */
+export interface AppendedText {
+  text: string;
+  /** Undefined if the version before was not the result of an append, or was loaded. */
+  previous: AppendedText | undefined;
 }
 
 interface ContainerProcess {

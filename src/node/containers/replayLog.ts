@@ -2,6 +2,7 @@
 
 import type { Instant } from '#lib/sim/index.ts';
 import type { Connection, NetworkClient } from '#lib/wire/index.ts';
+import type { FileGrowth } from '#linux/shell/index.ts';
 import type { ContainerRequest, ContainerResponse, PackedInputs, ProgramReplayState } from './program.ts';
 
 /**
@@ -53,6 +54,14 @@ function packInputs(inputs: readonly unknown[]): PackedInputs | undefined {
 const isWakeUp = (entry: unknown): entry is { wokeAt: Instant } =>
   typeof entry === 'object' && entry !== null && 'wokeAt' in entry;
 
+/** What a follower such as `tail -f` has read. */
+export interface RecordedGrowth extends FileGrowth {
+  isOnlyPrinted?: true;
+}
+
+const isPrintedGrowth = (entry: unknown): entry is RecordedGrowth =>
+  typeof entry === 'object' && entry !== null && 'isOnlyPrinted' in entry;
+
 export class ReplayLog {
   /** A wake-up is recorded only once it has led to an input. */
   private unrecordedWakeUp: Instant | undefined;
@@ -63,6 +72,7 @@ export class ReplayLog {
    * started.
    */
   private isOpen: boolean;
+  private checkpoints = 0;
   private hasSideEffects = false;
   private isRenewed = false;
   private readonly known = new Set<string>();
@@ -77,6 +87,16 @@ export class ReplayLog {
   /** Whether the replay has caught up, so the next call is a new one. */
   get isCaughtUp(): boolean {
     return this.next >= this.heard.length;
+  }
+
+  /** Identifies the time since the last checkpoint, which a replay runs again. Undefined while nothing is recorded. */
+  get section(): number | undefined {
+    return this.isOpen ? this.checkpoints : undefined;
+  }
+
+  /** Whether a call since the last checkpoint has had an external side effect. */
+  get hadSideEffect(): boolean {
+    return this.hasSideEffects;
   }
 
   /** Returns the recorded result while replaying; otherwise makes the call and records its result. */
@@ -130,7 +150,26 @@ export class ReplayLog {
   forget(): void {
     this.heard = this.heard.slice(this.next);
     this.next = 0;
+    this.checkpoints += 1;
     this.hasSideEffects = false;
+  }
+
+  /**
+   * Joins the consecutive rounds of a follower, so that a replay wakes it once instead of for each line. Call it only
+   * once their output is committed.
+   */
+  joinFollowedText(): void {
+    const joined: unknown[] = [];
+    for (const entry of this.heard.slice(0, this.next)) {
+      const [firstWakeUp, first, wakeUp] = joined.slice(-3);
+      const isSecondRound = isWakeUp(firstWakeUp) && isPrintedGrowth(first) && isWakeUp(wakeUp);
+      if (isSecondRound && isPrintedGrowth(entry) && !entry.isRewritten)
+        joined.splice(-3, 3, wakeUp, { ...first, added: first.added + entry.added });
+      else joined.push(entry);
+    }
+
+    this.heard = joined.concat(this.heard.slice(this.next));
+    this.next = joined.length;
   }
 
   open(): void {

@@ -299,7 +299,7 @@ export function persistFileChanges(
   run: ContainerRun,
   changes: readonly FileChange[],
 ): void {
-  for (const change of changes) {
+  for (const { append: _, ...change } of changes) {
     const place = resolveVolumeLocation(sync, container, change.path);
     const directory = place && hostDirectory(sync, place.volume);
     if (!place) updateTask(run, { writes: withWrite(run.writes, change, sync.now) });

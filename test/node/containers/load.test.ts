@@ -4,12 +4,12 @@ import { Cluster } from '#cluster/index.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 
-function startLoad(condition = 'true') {
+function startLoad(condition = 'true', onSuccess = 'echo ok') {
   const cluster = new Cluster(settledClusterState('standard', '2026-11-21T01:00:00Z'));
   const run = (script: string) => runScript(cluster, script).stdout;
   run(`kubectl create deployment web --image=nginx; kubectl set resources deployment web --requests=cpu=5m
     kubectl expose deployment web --port=80; sleep 30
-    kubectl run load --image=busybox -- sh -c 'while ${condition}; do wget -qO/dev/null web && echo ok; done'; sleep 10`);
+    kubectl run load --image=busybox -- sh -c 'while ${condition}; do wget -qO/dev/null web && ${onSuccess}; done'; sleep 10`);
   return { cluster, run };
 }
 
@@ -36,4 +36,18 @@ it('writes the same log however often it is read', () => {
   });
   expect(once!.split('\n')).toHaveLength(81);
   expect(often).toBe(once);
+});
+
+it('simulates only the end of a long pause, unless the loop writes a file', () => {
+  const countOldLines = (onSuccess: string): number => {
+    const { cluster, run } = startLoad('true', onSuccess);
+    run('kubectl logs load');
+    cluster.advance(cluster.now + 90_000);
+    const count = (since: string): number => Number(run(`kubectl logs load --since=${since} | wc -l`));
+    expect(count('20s') / 20).toBeCloseTo(4, 0);
+    return count('80s') - count('40s');
+  };
+
+  expect(countOldLines('echo ok')).toBe(0);
+  expect(countOldLines('echo ok | tee /tmp/last')).toBeGreaterThan(100);
 });

@@ -35,12 +35,14 @@ function* follow(call: CommandCall, paths: readonly string[], hasTitles: boolean
   const { shell } = call;
   const read = (path: string): string => (shell.machine.files.stat(shell.resolve(path)) ? shell.readFile(path) : '');
   const texts = new Map(paths.map((path) => [path, read(path)]));
+  const followers = new Map(paths.map((path) => [path, shell.machine.files.follow?.(shell.resolve(path))]));
 
   for (let last = paths.at(-1); ; ) {
     yield { for: 'change' };
+    const isOnlyPrinted = paths.length === 1 && call.out.path === undefined && shell.tasks.hasSingleTask;
     for (const [path, seen] of texts) {
       const { added, isRewritten } =
-        shell.machine.files.readSince?.(shell.resolve(path), seen) ?? compareFileContents(seen, read(path));
+        followers.get(path)?.(seen, isOnlyPrinted) ?? compareFileContents(seen, read(path));
       texts.set(path, isRewritten ? added : seen + added);
       if (added === '') continue;
 

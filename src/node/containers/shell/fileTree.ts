@@ -1,13 +1,14 @@
 // Path lookups in a container: merges the image, the mounts, /proc and the writes of all programs into one tree.
 
 import { elfHeader } from '#lib/formats/elf.ts';
+import { findPartitionPoint } from '#lib/search.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { textBefore } from '#lib/strings.ts';
 import { listProcDirectory, type ProcFilesystem, processFileAt } from '#linux/host/index.ts';
-import { parentOf } from '#linux/shell/fileSystem.ts';
+import { type FileFollower, parentOf } from '#linux/shell/fileSystem.ts';
 import { byteLength, compareFileContents, FileError, type FileGrowth, type FileInfo } from '#linux/shell/index.ts';
-import type { ContainerProgramMount, ContainerStartContext, FileChange } from '../program.ts';
-import type { ReplayLog } from '../replayLog.ts';
+import type { AppendedText, ContainerProgramMount, ContainerStartContext, FileChange } from '../program.ts';
+import type { RecordedGrowth, ReplayLog } from '../replayLog.ts';
 import { hasRootCapability } from '../requirements.ts';
 import { standardDirectoryPaths, worldWritableDirectories } from './directories.ts';
 import { parseStreamLink } from './streamLinks.ts';
@@ -60,9 +61,31 @@ function entryOfChange({ text, directory, mode, uid, size, at }: FileChange): Fi
   };
 }
 
+/** The number of changes up to an instant, in a list in time order. */
+const countChangesUntil = (changes: readonly FileChange[], until: Instant): number =>
+  findPartitionPoint(changes, ({ at }) => at <= until);
+
+/** Returns undefined unless only appends have led from `seen` to `latest`. */
+function joinAppends(latest: AppendedText | undefined, seen: AppendedText): string | undefined {
+  const texts: string[] = [];
+  for (let append = latest; append; append = append.previous) {
+    if (append === seen) return texts.reverse().join('');
+    texts.push(append.text);
+  }
+  return undefined;
+}
+
+/** Recorded instead of a file that the replay writes itself. */
+interface OwnFileMarker {
+  ownPath: string;
+}
+
 export class ContainerFileTree {
   protected readonly own = new Map<string, FileChange>();
+  /** The replay log's `section` in which each path of `own` was written. */
+  private readonly ownSections = new Map<string, number | undefined>();
   private readonly mounts: readonly ContainerProgramMount[];
+  /** Each list is in time order. */
   private others = new Map<string, FileChange[]>();
   /** How much of the other writers' changes has been indexed. */
   private seen: { changes?: readonly FileChange[]; count: number; last: Instant } = { count: 0, last: 0 };
@@ -88,7 +111,7 @@ export class ContainerFileTree {
     for (; this.seen.count < changes.length; this.seen.count++) {
       const change = changes[this.seen.count] as FileChange;
       const known = this.others.get(change.path);
-      if (known) known.push(change);
+      if (known) known.splice(countChangesUntil(known, change.at), 0, change);
       else this.others.set(change.path, [change]);
       this.seen.last = Math.max(this.seen.last, change.at);
     }
@@ -100,18 +123,23 @@ export class ContainerFileTree {
     let next = Number.POSITIVE_INFINITY;
     const others = this.externalChanges();
     if (this.seen.last <= this.now()) return next;
-    for (const changes of others.values()) for (const { at } of changes) if (at > this.now() && at < next) next = at;
+    for (const changes of others.values())
+      next = Math.min(next, changes[countChangesUntil(changes, this.now())]?.at ?? next);
     return next;
   }
 
   /** Returns the latest change to a path, or undefined if it was never changed. */
   protected changed(path: string): FileChange | undefined {
     const own = this.own.get(path);
-    const other = this.externalChanges()
-      .get(path)
-      ?.findLast(({ at }) => at <= this.now());
+    const others = this.externalChanges().get(path);
+    const other = others?.[countChangesUntil(others, this.now()) - 1];
     if (own && other) return own.at >= other.at ? own : other;
     return own ?? other;
+  }
+
+  protected addOwnChange(change: FileChange): void {
+    this.own.set(change.path, change);
+    this.ownSections.set(change.path, this.memory?.section);
   }
 
   /** Resolves /proc/self and /proc/mounts for the calling process. */
@@ -166,16 +194,43 @@ export class ContainerFileTree {
   }
 
   /** Only the difference is recorded for replay, because a followed file can grow for hours. */
-  readSince(path: string, seen: string): FileGrowth {
-    const read = (): FileGrowth => compareFileContents(seen, this.peek(path)?.text ?? '');
-    const recalled: Partial<FileGrowth> | undefined = this.replayedLookup(read);
-    if (recalled?.added !== undefined) return recalled as FileGrowth;
-    this.memory?.discardRest();
-    return this.replayedLookup(read);
+  follow(path: string): FileFollower {
+    let last: { text: string; append: AppendedText | undefined } | undefined;
+    const read = (seen: string): FileGrowth => {
+      const before = last;
+      const text = this.peek(path)?.text ?? '';
+      const change = this.changed(path);
+      last = { text, append: change?.text === text ? change.append : undefined };
+
+      const added = before?.append && joinAppends(last.append, before.append);
+      if (added !== undefined) return { added };
+      return text === before?.text ? { added: '' } : compareFileContents(seen, text);
+    };
+
+    return (seen, isOnlyPrinted) => {
+      const lookUp = (): RecordedGrowth => ({ ...read(seen), ...(isOnlyPrinted && { isOnlyPrinted }) });
+      const recalled: Partial<FileGrowth> | undefined = this.replayedLookup(lookUp);
+      if (recalled?.added !== undefined) return recalled as FileGrowth;
+      this.memory?.discardRest();
+      return this.replayedLookup(lookUp);
+    };
   }
 
+  /** A loop in the background has no checkpoint, so recording its own file would save every version. */
   protected entry(path: string): FileEntry | undefined {
-    return this.replayedLookup(() => this.peek(path));
+    const found = this.replayedLookup<FileEntry | OwnFileMarker | undefined>(() =>
+      this.isWrittenByReplay(path) ? { ownPath: path } : this.peek(path),
+    );
+    if (!found || !('ownPath' in found)) return found;
+
+    const own = this.own.get(found.ownPath);
+    return own ? entryOfChange(own) : this.peek(path);
+  }
+
+  /** Whether the latest change to a path is the program's own, and follows the checkpoint at which a replay starts. */
+  private isWrittenByReplay(path: string): boolean {
+    const section = this.ownSections.get(path);
+    return section !== undefined && section === this.memory?.section && this.changed(path) === this.own.get(path);
   }
 
   /** Resolves a path under /proc/PID/root, where PID belongs to this container. */
@@ -241,13 +296,16 @@ export class ContainerFileTree {
     const group = mount?.group ?? (uid === 0 ? 0 : (this.start.user?.gid ?? 0));
     const isInMemory = directory && mount?.inMemory === true;
     const entries = (): number => this.replayedLookup(() => this.list(path)).length;
+    const directoryMode = directory ? this.usualMode(path) : undefined;
     const named = (id: number): string => (id === 0 ? 'root' : String(id));
     return {
       directory,
-      mode: mode ?? (directory ? this.usualMode(path) : text?.startsWith(elfHeader) ? 0o755 : 0o644),
       owner: named(uid),
       group: named(group),
-      // Computed lazily: few callers need it, and measuring a long, growing string would copy it each time.
+      // Computed lazily: few callers need these two, and reading a long, growing string would copy it each time.
+      get mode() {
+        return mode ?? directoryMode ?? (text?.startsWith(elfHeader) ? 0o755 : 0o644);
+      },
       get size() {
         // The size of a tmpfs directory grows with its number of entries.
         return isInMemory ? 40 + 20 * entries() : directory ? 4096 : (found.size ?? byteLength(text ?? ''));

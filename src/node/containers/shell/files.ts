@@ -59,6 +59,9 @@ export const listDirectoryAtStart = (start: ContainerStartContext, directory: st
 export const storedTextOf = (entry: FileEntry | undefined): string | undefined =>
   entry?.link && streamOfDevice(entry.link) ? formatStreamLink(entry.link) : entry?.text;
 
+/** In UTF-8. */
+const maxBytesPerCodeUnit = 3;
+
 /** Adds reads, writes and their permission checks to the file tree. */
 export class ContainerFiles extends ContainerFileTree implements ShellFileSystem {
   readonly written: FileChange[] = [];
@@ -71,14 +74,22 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
     return readFilledText(found.text, found.size);
   }
 
-  write(path: string, text: string): void {
+  write(path: string, text: string, added?: string): void {
     const found = this.entry(path);
     if (found?.directory) throw new FileError('EISDIR');
     if (readDevice(path, 0) !== undefined || streamOfDevice(found?.link ?? '')) return;
     if (found && this.isReadOnlyForOwner(found)) throw this.refusal(path) ?? new FileError('EACCES');
     // Unchanged contents, as when opening for append, only need a permission check.
-    if (found?.text !== text || found.size !== undefined) this.change(path, text, modeIn(found));
+    if (found?.text !== text || found.size !== undefined)
+      this.change(path, text, { ...modeIn(found), ...this.describeAppend(path, found, added) });
     else this.demand(path);
+  }
+
+  private describeAppend(path: string, found: FileEntry | undefined, added?: string): Pick<FileChange, 'append'> {
+    if (added === undefined || found?.size !== undefined) return {};
+    // During a replay, the program appends to the recorded text, which can differ from the latest.
+    const latest = this.changed(path);
+    return { append: { text: added, previous: latest?.text === found?.text ? latest?.append : undefined } };
   }
 
   /** Writes `size` bytes whose contents are not stored, or as many as fit. Returns that number. */
@@ -95,16 +106,23 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
   }
 
   /** Returns the bytes available for a file, given the other files in its volume. */
-  private availableBytesFor(path: string): number {
+  private availableBytesFor(path: string, measure = byteLength): number {
     const { path: volume = '', limit } = this.mountOf(path) ?? {};
     if (limit === undefined) return Number.POSITIVE_INFINITY;
     const others = this.listChangedPaths().filter((other) => other !== path && isIn(other, volume));
     const sizes = others
       .map((other) => this.changed(other))
-      .map((change) => change?.size ?? byteLength(change?.text ?? ''));
+      .map((change) => change?.size ?? measure(change?.text ?? ''));
     return Math.max(
       0,
       sizes.reduce((free, size) => free - size, limit),
+    );
+  }
+
+  /** Measuring a growing text copies it, so that is done only if its length leaves doubt. */
+  private hasRoomFor(path: string, text: string): boolean {
+    return [(one: string) => maxBytesPerCodeUnit * one.length, byteLength].some(
+      (measure) => measure(text) <= this.availableBytesFor(path, measure),
     );
   }
 
@@ -236,11 +254,10 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
   private change(
     path: string,
     text: string | undefined,
-    kind: Pick<FileChange, 'directory' | 'mode' | 'size' | 'uid'> = {},
+    kind: Pick<FileChange, 'directory' | 'mode' | 'size' | 'uid' | 'append'> = {},
   ): void {
     this.demand(path);
-    const available = text ? this.availableBytesFor(path) : Number.POSITIVE_INFINITY;
-    if (text && Number.isFinite(available) && byteLength(text) > available) throw new FileError('ENOSPC');
+    if (text && !this.hasRoomFor(path, text)) throw new FileError('ENOSPC');
     // The limit is per container, because replaying a program must not depend on files that it cannot see.
     checkStorageLimit('container', this.changed(path)?.text ?? '', text ?? '', () => this.measureChangedFiles());
     const uid = kind.uid ?? this.start.user?.uid ?? 0;
@@ -249,7 +266,7 @@ export class ContainerFiles extends ContainerFileTree implements ShellFileSystem
 
   /** Records a change without checking permissions, for native programs, which check their own. */
   recordChange(change: FileChange): void {
-    this.own.set(change.path, change);
+    this.addOwnChange(change);
     this.written.push(change);
   }
 }

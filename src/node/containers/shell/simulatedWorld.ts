@@ -52,8 +52,11 @@ const maxStepsWithoutSleep = 20_000;
 
 /** Iterations of an infinite loop that are enough to observe its behavior. */
 const sampledIterations = 3;
-/** An infinite loop that sends requests more often than `maxIterationMs` runs only about once per `intervalMs`. */
-const loadSampling = { maxIterationMs: 100, intervalMs: 250 };
+/**
+ * An infinite loop that sends requests more often than `maxIterationMs` runs only about once per `intervalMs`, and only
+ * in the last `windowMs` of a pause.
+ */
+const loadSampling = { maxIterationMs: 100, intervalMs: 250, windowMs: 30_000 };
 /** Minimum number of steps between checkpoints at a loop head. */
 const checkpointIntervalSteps = 40;
 /** Number of recent log lines to generate when loop iterations are skipped. */
@@ -96,6 +99,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
   private iterationStart: { at: Instant; steps: number; requests: ReadonlyMap<string, number> } | undefined;
   /** The steps of iterations that were counted instead of simulated. */
   private skippedSteps = 0;
+  private hadSideEffect = false;
   private kept = 0;
   private steps = 0;
   private stepsSinceSleep = 0;
@@ -228,6 +232,15 @@ export class SimulatedContainerWorld implements ContainerWorld {
     this.clock = afterAwakeTime(this.start, this.clock, skipped * duration);
   }
 
+  /** Skips the start of a long pause, if the load generator changes nothing. Call it only at a checkpoint. */
+  private skipOldLoad(replayLog: ReplayLog): void {
+    this.hadSideEffect ||= replayLog.hadSideEffect || this.files.written.length > 0 || this.signals.length > 0;
+    if (this.skippedSteps === 0 || this.hadSideEffect || this.signalDue !== undefined) return;
+
+    const skipped = awakeBetween(this.start, this.clock, this.until) - loadSampling.windowMs;
+    if (skipped > 0) this.clock = afterAwakeTime(this.start, this.clock, skipped);
+  }
+
   private saveCheckpoint({ isEndless, head }: ResumableLoop): void {
     // A session replays its command from the start, so it must not forget anything.
     if (!this.replayLog?.isCaughtUp || this.session) return;
@@ -236,6 +249,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
       if (!checkpoint) return;
       this.kept = this.steps;
       this.known.clear();
+      if (isEndless) this.skipOldLoad(this.replayLog);
       this.fastForwardLoop(checkpoint, this.replayLog);
       const open = this.open.stdout || this.open.stderr ? { open: { ...this.open } } : {};
       this.from = { ...checkpoint, at: this.clock, ...open };
