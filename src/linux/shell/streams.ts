@@ -102,6 +102,9 @@ export class Pipe implements InputSource, OutputSink {
 
 /** An input stream over a fixed string. */
 export class TextSource implements InputSource {
+  /** Kept apart from `text`, because joining them would copy the rest of a large file for each line. */
+  private pushedBack = '';
+
   constructor(
     private text = '',
     readonly isFile = false,
@@ -111,6 +114,10 @@ export class TextSource implements InputSource {
 
   /** Long text is returned in chunks, so that other tasks can run in between. */
   *read(): ShellProgram<string | undefined> {
+    const { pushedBack } = this;
+    this.pushedBack = '';
+    if (pushedBack !== '') return pushedBack;
+
     if (this.text.length > chunkSize) yield* yieldToScheduler();
     const text = this.text.slice(0, chunkSize);
     this.text = this.text.slice(chunkSize);
@@ -118,7 +125,7 @@ export class TextSource implements InputSource {
   }
 
   unread(text: string): void {
-    this.text = text + this.text;
+    this.pushedBack = text + this.pushedBack;
   }
 
   close(): void {}

@@ -15,18 +15,25 @@ const wrapLines = (text: string, width: number): string =>
 interface Codec {
   encode(bytes: Uint8Array): string;
   decode(text: string): Uint8Array;
-  /** Matches the longest valid prefix of encoded text. */
-  readable: RegExp;
+  /** Matches valid groups at `lastIndex`. Their number is limited, because matching all at once overflows the stack. */
+  groups: RegExp;
+}
+
+function findValidPrefix(text: string, groups: RegExp): string {
+  let end = 0;
+  groups.lastIndex = 0;
+  while (groups.test(text)) end = groups.lastIndex;
+  return text.slice(0, end);
 }
 
 const base64: Codec = {
   encode: (bytes) => Buffer.from(bytes).toString('base64'),
   // The input may be several concatenated strings, each with its padding.
   decode: (text) => Buffer.concat((text.match(/[^=]+=*/g) ?? []).map((part) => Buffer.from(part, 'base64'))),
-  readable: /^(?:[A-Za-z0-9+/]{4}|[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)*/,
+  groups: /(?:[A-Za-z0-9+/]{4}|[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=){1,1000}/y,
 };
 
-const createCodecCommand = ({ encode, decode, readable }: Codec): ShellCommand =>
+const createCodecCommand = ({ encode, decode, groups }: Codec): ShellCommand =>
   defineTool(['d|decode', 'w|wrap=', 'i|ignore-garbage'], function* (call, options) {
     if (options.words[1] !== undefined) return reportExtraOperand(call, options.words[1]);
     const [first] = yield* readInputFiles(call, options.words, (name, reason) =>
@@ -41,7 +48,7 @@ const createCodecCommand = ({ encode, decode, readable }: Codec): ShellCommand =
     }
 
     const text = options.has('i') ? first.text.replace(/[^A-Za-z0-9+/=]/g, '') : first.text.replace(/\n/g, '');
-    const good = readable.exec(text)?.[0] ?? '';
+    const good = findValidPrefix(text, groups);
 
     // An incomplete trailing group is still decoded as far as possible.
     const rest = good.length < text.length ? (/^[A-Za-z0-9+/]{2,3}/.exec(text.slice(good.length))?.[0] ?? '') : '';
@@ -54,8 +61,8 @@ export const base32Tool = createCodecCommand({
   encode: (bytes) => base32.encode(bytes),
   decode: (text) => Buffer.concat((text.match(/.{8}/g) ?? []).map((group) => base32.decode(group))),
   // The unused bits of a group's last character must be zero.
-  readable:
-    /^(?:[A-Z2-7]{8}|[A-Z2-7]{6}[AIQY]=|[A-Z2-7]{4}[ACEGIKMOQSUWY246]={3}|[A-Z2-7]{3}[AQ]={4}|[A-Z2-7][AEIMQUY4]={6})*/,
+  groups:
+    /(?:[A-Z2-7]{8}|[A-Z2-7]{6}[AIQY]=|[A-Z2-7]{4}[ACEGIKMOQSUWY246]={3}|[A-Z2-7]{3}[AQ]={4}|[A-Z2-7][AEIMQUY4]={6}){1,1000}/y,
 });
 
 const hexOf = (algorithm: string, text: string): string => createHash(algorithm).update(toBytes(text)).digest('hex');

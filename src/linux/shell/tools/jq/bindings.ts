@@ -1,11 +1,13 @@
 // The jq constructs that bind variables through destructuring patterns: `as`, `reduce` and `foreach`.
 import type { JqBindingPattern, JqNode } from './ast.ts';
+import { JqDraft } from './draft.ts';
 import type { JqEvaluator } from './evaluator.ts';
-import type { JqItem, JqOutputs } from './items.ts';
+import type { JqItem, JqOutputs, JqPausableOutputs } from './items.ts';
 import { boundVariableNames } from './names.ts';
 import { getIn } from './paths.ts';
 import type { JqScope } from './scope.ts';
-import { JqError, type JqValue } from './values.ts';
+import { evaluateInPlace } from './update.ts';
+import { isArray, isObject, JqError, type JqValue } from './values.ts';
 
 export function* evaluateBinding(
   jq: JqEvaluator,
@@ -74,12 +76,14 @@ function* matchPatternParts(
   }
 }
 
+const countMembers = (value: JqValue): number => (isArray(value) ? value.length : isObject(value) ? value.size : 0);
+
 export function* evaluateReduction(
   jq: JqEvaluator,
   node: Extract<JqNode, { type: 'reduce' | 'foreach' }>,
   item: JqItem,
   scope: JqScope,
-): JqOutputs {
+): JqPausableOutputs {
   function* bindEach(): Generator<JqScope> {
     for (const source of jq.values(node.source, item, scope))
       for (const variables of matchPattern(jq, node.pattern, source, item, scope)) yield { parent: scope, variables };
@@ -94,9 +98,19 @@ export function* evaluateReduction(
     return state;
   }
 
+  function reduceInPlace({ value }: JqItem, inner: JqScope, draft: JqDraft): JqItem | undefined {
+    const last = [...evaluateInPlace(jq, node.step, value, inner, draft)].at(-1);
+    return last === undefined ? undefined : { value: last, path: undefined };
+  }
+
   for (const first of jq.run(node.first, item, scope)) {
+    const draft = node.type === 'reduce' && !item.path ? new JqDraft() : undefined;
     let state: JqItem | undefined = first;
-    for (const inner of bindEach()) state = yield* runStep(state ?? { value: null, path: item.path && [] }, inner);
+    for (const inner of bindEach()) {
+      const before: JqItem = state ?? { value: null, path: item.path && [] };
+      state = draft ? reduceInPlace(before, inner, draft) : yield* runStep(before, inner);
+      if (jq.shouldPause(state && state.value !== before.value ? countMembers(state.value) : 0)) yield 'pause';
+    }
     if (node.type === 'reduce') yield state ?? { value: null, path: undefined };
   }
 }

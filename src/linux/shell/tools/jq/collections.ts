@@ -1,5 +1,7 @@
 // The native jq builtins for arrays and objects: length, keys, sorting, grouping and searching.
+
 import { characterCount } from '../../bytes.ts';
+import { JqDraft } from './draft.ts';
 import { iterateItem } from './items.ts';
 import { formatJqJson } from './json.ts';
 import { defineStringFunction, defineValueFunction, describeJqValue, type JqNativeFunction } from './native.ts';
@@ -122,9 +124,10 @@ export const collectionFunctions: Readonly<Record<string, JqNativeFunction>> = {
   'keys_unsorted/0': defineValueFunction((value) => keys(value, false)),
   'has/1': defineValueFunction((value, key) => has(value, key)),
   'contains/1': defineValueFunction((value, other) => contains(value, other)),
-  'add/0': defineValueFunction((value) =>
-    valuesOf(value).reduce<JqValue>((sum, one) => applyJqOperator('+', sum, one), null),
-  ),
+  'add/0': defineValueFunction((value) => {
+    const draft = new JqDraft();
+    return valuesOf(value).reduce<JqValue>((sum, one) => draft.merge(sum, one) ?? applyJqOperator('+', sum, one), null);
+  }),
   'sort/0': defineValueFunction((value) => sortByKeys(value, value).map(({ one }) => one)),
   'unique/0': defineValueFunction((value) => groupByKeys(value, value).map(([first]) => first)),
   '_sort_by/1': defineValueFunction((value, by) => sortByKeys(value, by).map(({ one }) => one)),

@@ -22,6 +22,8 @@ export interface JqEvaluator {
   operate(operator: string, a: JqValue, b: JqValue): JqValue;
   /** Counts one step since the last yield to other processes. Throws if the limit is exceeded. */
   step(): void;
+  /** Whether enough has been computed since the last pause, including the members that the caller has copied. */
+  shouldPause(copied: number): boolean;
   run(node: JqNode, item: JqItem, scope: JqScope): JqOutputs;
   values(node: JqNode, item: JqItem, scope: JqScope): Generator<JqValue, void, undefined>;
   /** Yields the paths within `value` of the closure's outputs. */

@@ -125,7 +125,13 @@ class JqRunner {
   private *one(program: JqNode, value: JqValue): ShellProgram<void> {
     const { settings, printer } = this;
     try {
-      for (const out of this.jq.all(program, value)) {
+      for (const item of this.jq.allWithPauses(program, value)) {
+        if (item === 'pause') {
+          yield* yieldToScheduler(50);
+          continue;
+        }
+
+        const out = item.value;
         this.last = out;
         const isText = settings.printsRaw && typeof out === 'string';
         const text = isText ? out : formatJqJson(out, settings.style);

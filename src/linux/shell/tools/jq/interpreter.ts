@@ -7,7 +7,7 @@ import { evaluateBinding, evaluateReduction } from './bindings.ts';
 import type { JqEvaluator, JqHost } from './evaluator.ts';
 import { applyJqFormat } from './formats.ts';
 import { jqNativeFunctions } from './functions.ts';
-import { indexItem, iterateItem, type JqItem, type JqOutputs, recurseItem } from './items.ts';
+import { indexItem, iterateItem, type JqItem, type JqOutputs, type JqPausableOutputs, recurseItem } from './items.ts';
 import { formatTruncatedJson } from './json.ts';
 import { applyJqOperator as operations } from './operators.ts';
 import type { JqPath } from './paths.ts';
@@ -38,6 +38,8 @@ class Break extends Error {
 const maxSteps = 2_000_000;
 
 const stepsPerYield = 20_000;
+/** Copying this many members of an array or object takes about as long as a step. */
+const membersPerStep = 4;
 
 /** Aborts jq itself. A program cannot catch it with `try`. */
 export class JqOutOfMemory extends OutOfMemory {
@@ -56,6 +58,7 @@ function tryIndex(item: JqItem, by: JqValue, isOptional = false): JqItem | undef
 
 export class JqInterpreter implements JqEvaluator {
   private steps = 0;
+  private stepsSincePause = 0;
 
   constructor(
     readonly host: JqHost,
@@ -67,8 +70,12 @@ export class JqInterpreter implements JqEvaluator {
 
   /** Yields all outputs of the program for one input value. */
   *all(node: JqNode, value: JqValue): Generator<JqValue, void, undefined> {
+    for (const item of this.allWithPauses(node, value)) if (item !== 'pause') yield item.value;
+  }
+
+  *allWithPauses(node: JqNode, value: JqValue): JqPausableOutputs {
     try {
-      for (const item of this.run(node, { value, path: undefined }, this.root)) yield item.value;
+      yield* this.runWithPauses(node, { value, path: undefined }, this.root);
     } catch (error) {
       if (error instanceof Break) throw new JqError('break');
       if (error instanceof RangeError) throw new JqOutOfMemory();
@@ -76,8 +83,35 @@ export class JqInterpreter implements JqEvaluator {
     }
   }
 
+  /** Pauses between the items of the program's outer pipes and reductions. `maxSteps` limits what is nested deeper. */
+  private *runWithPauses(node: JqNode, item: JqItem, scope: JqScope): JqPausableOutputs {
+    if (node.type === 'reduce' || node.type === 'foreach') yield* evaluateReduction(this, node, item, scope);
+    else if (node.type === 'define') yield* this.runWithPauses(node.body, item, withFunction(scope, node.definition));
+    else if (node.type === 'pipe')
+      for (const one of this.runWithPauses(node.left, item, scope)) {
+        if (one === 'pause' || this.shouldPause(0)) yield 'pause';
+        if (one !== 'pause') yield* this.runWithPauses(node.right, one, scope);
+      }
+    else if (node.type === 'array' && node.body) {
+      const values: JqValue[] = [];
+      for (const one of this.runWithPauses(node.body, item, scope)) {
+        if (one === 'pause' || this.shouldPause(0)) yield 'pause';
+        if (one !== 'pause') values.push(one.value);
+      }
+      yield { value: values, path: undefined };
+    } else yield* this.run(node, item, scope);
+  }
+
+  shouldPause(copied: number): boolean {
+    this.stepsSincePause += copied / membersPerStep;
+    if (this.stepsSincePause < stepsPerYield) return false;
+    this.stepsSincePause = 0;
+    return true;
+  }
+
   step(): void {
     this.steps += 1;
+    this.stepsSincePause += 1;
     if (this.steps > maxSteps) throw new JqOutOfMemory();
   }
 
@@ -85,6 +119,7 @@ export class JqInterpreter implements JqEvaluator {
   get shouldYield(): boolean {
     if (this.steps < stepsPerYield) return false;
     this.steps = 0;
+    this.stepsSincePause = 0;
     return true;
   }
 
@@ -159,7 +194,7 @@ export class JqInterpreter implements JqEvaluator {
         return;
       case 'reduce':
       case 'foreach':
-        yield* evaluateReduction(this, node, item, scope);
+        for (const one of evaluateReduction(this, node, item, scope)) if (one !== 'pause') yield one;
         return;
       case 'label': {
         const id = {};

@@ -10,6 +10,9 @@ export interface JqItem {
 
 export type JqOutputs = Generator<JqItem, void, undefined>;
 
+/** A pause lets other processes run, and the user press Ctrl-C. */
+export type JqPausableOutputs = Generator<JqItem | 'pause', void, undefined>;
+
 export function indexItem({ value, path }: JqItem, by: JqValue): JqItem {
   return { value: getIn(value, by), path: path && [...path, by as JqPathKey] };
 }

@@ -1,4 +1,5 @@
 // Gets, sets and deletes parts of a jq value by path.
+import { JqDraft } from './draft.ts';
 import { compare, isArray, isNumber, isObject, JqError, type JqValue, numberOf, typeOf } from './values.ts';
 
 /** An object key, an array index or a slice. */
@@ -56,32 +57,34 @@ export function getIn(value: JqValue, ...path: JqPath): JqValue {
 
 const largestIndex = 536_870_911;
 
-/** Returns a copy with one element changed. An index past the end pads the array with nulls. */
-function setElement(array: readonly JqValue[], index: number, change: (element: JqValue) => JqValue): JqValue[] {
+/** An index past the end pads the array with nulls. */
+function setElement(list: JqValue[], index: number, change: (element: JqValue) => JqValue): JqValue[] {
   const i = Math.floor(index);
-  const at = i < 0 ? i + array.length : i;
+  const at = i < 0 ? i + list.length : i;
   if (at < 0) throw new JqError('Out of bounds negative array index');
   if (at > largestIndex) throw new JqError('Array index too large');
 
-  const list = [...array];
   while (list.length < at) list.push(null);
   list[at] = change(list[at] ?? null);
   return list;
 }
 
-export function setIn(value: JqValue, path: JqPath, next: JqValue): JqValue {
+export function setIn(value: JqValue, path: JqPath, next: JqValue, draft = new JqDraft()): JqValue {
   const [key, ...rest] = path;
   if (key === undefined) return next;
 
   // Null acts as an empty object or array.
   const object = value ?? new Map<string, JqValue>();
   if (typeof key === 'string' && isObject(object))
-    return new Map(object).set(key, setIn(object.get(key) ?? null, rest, next));
+    return draft.editObject(object).set(key, setIn(object.get(key) ?? null, rest, next, draft));
 
   const list = value ?? [];
-  if (isNumber(key) && isArray(list)) return setElement(list, numberOf(key), (element) => setIn(element, rest, next));
+  if (isNumber(key) && isArray(list))
+    return setElement(draft.editArray(list), numberOf(key), (element) => setIn(element, rest, next, draft));
   if (isObject(key) && isArray(list)) {
     const [from, to] = sliceBounds(key, list.length);
+    // The draft does not know the array that this creates.
+    draft.release();
     const part = setIn(list.slice(from, to), rest, next);
     if (!isArray(part)) throw new JqError('A slice of an array can only be assigned another array');
     return [...list.slice(0, from), ...part, ...list.slice(to)];
@@ -90,25 +93,30 @@ export function setIn(value: JqValue, path: JqPath, next: JqValue): JqValue {
   throw indexError(value, key);
 }
 
-function deleteIn(value: JqValue, path: JqPath): JqValue {
+function deleteIn(value: JqValue, path: JqPath, draft: JqDraft): JqValue {
   const [key, ...rest] = path;
   if (key === undefined || value === null) return null;
   if (rest.length > 0) {
     const inner = getIn(value, key);
-    return inner === null ? value : setIn(value, [key], deleteIn(inner, rest));
+    return inner === null ? value : setIn(value, [key], deleteIn(inner, rest, draft), draft);
   }
   if (isObject(value) && typeof key === 'string') {
-    const out = new Map(value);
+    const out = draft.editObject(value);
     out.delete(key);
     return out;
   }
   if (isArray(value) && isNumber(key)) {
     const i = Math.floor(numberOf(key));
-    return value.filter((_, at) => at !== (i < 0 ? i + value.length : i));
+    const at = i < 0 ? i + value.length : i;
+    const out = draft.editArray(value);
+    if (at >= 0) out.splice(at, 1);
+    return out;
   }
   if (isArray(value) && isObject(key)) {
     const [from, to] = sliceBounds(key, value.length);
-    return [...value.slice(0, from), ...value.slice(to)];
+    const out = draft.editArray(value);
+    out.splice(from, to - from);
+    return out;
   }
   throw new JqError(
     `Cannot delete ${isNumber(key) ? 'element' : 'field'} at ${isNumber(key) ? 'array' : 'object'} index of ${typeOf(value)}`,
@@ -116,7 +124,7 @@ function deleteIn(value: JqValue, path: JqPath): JqValue {
 }
 
 /** Deletes in reverse order so that the remaining indexes stay valid. */
-export function deletePaths(value: JqValue, paths: readonly JqPath[]): JqValue {
+export function deletePaths(value: JqValue, paths: readonly JqPath[], draft = new JqDraft()): JqValue {
   if (paths.some((path) => path.length === 0)) return null;
-  return [...paths].sort((a, b) => compare(b, a)).reduce<JqValue>((whole, path) => deleteIn(whole, path), value);
+  return [...paths].sort((a, b) => compare(b, a)).reduce<JqValue>((whole, path) => deleteIn(whole, path, draft), value);
 }
