@@ -2,6 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import { hardExam } from '#practice/labs/index.ts';
+import type { SavedDiagnosis } from '#practice/review/record.ts';
 import {
   addDiagnoses,
   type ExamOptions,
@@ -9,6 +10,7 @@ import {
   type ExamView,
   type Session,
   SessionError,
+  type TaskReport,
   type WorkedSolution,
 } from '#practice/session/index.ts';
 import { formatConnectQuestion, formatStopQuestion } from '../../cluster/runningCommands.ts';
@@ -48,6 +50,28 @@ function readReport(n: number | undefined): ExamReport {
   return addDiagnoses(diagnoses.size > 0 ? exam.report(report.number) : report, diagnoses);
 }
 
+/** Prints the score at once, and each task as soon as it is diagnosed. */
+function printReport(n: number | undefined, style: TextStyle, isBrief: boolean): void {
+  const { exam, reviews } = openSession();
+  const report = exam.report(n);
+  const diagnoses = new Map<number, SavedDiagnosis>();
+
+  function diagnose(task: TaskReport): TaskReport {
+    const single = { ...report, tasks: [task] };
+    const found = completeDiagnoses(reviews.openExamDiagnoses(single));
+    for (const [number, diagnosis] of found) diagnoses.set(number, diagnosis);
+    return addDiagnoses(single, found).tasks[0] ?? task;
+  }
+  function complete(): ExamReport {
+    const pending = reviews.openPendingDiagnoses();
+    const isComplete = diagnoses.size === 0 && !pending.nextJob();
+    completeDiagnoses(pending);
+    return isComplete ? report : addDiagnoses(exam.report(report.number), diagnoses);
+  }
+
+  for (const part of formatExamReport(report, style, { isBrief, completion: { diagnose, complete } })) writeOut(part);
+}
+
 /** Returns the solutions of the unsolved tasks, and records them as seen. */
 function revealSolutions({ tasks, startedAt }: ExamReport): TaskSolutions {
   const { solutions, reviews } = openSession();
@@ -76,7 +100,7 @@ function finishExam(style: TextStyle): void {
   if (!confirmFinish(exam.view())) return;
 
   const report = exam.finish();
-  writeOut(formatExamReport(report, style, undefined, isBriefOutput({})));
+  writeOut([...formatExamReport(report, style, { isBrief: isBriefOutput({}) })].join(''));
   if (reviews.openExamDiagnoses({ ...report, tasks: report.tasks.filter(({ attempted }) => attempted) }).nextJob())
     writeOut(formatUserMessage(`\n${style.translations.format('report.findMistakes')}\n`));
   writeOut(`\n${style.theme.strong(describeVerdict(report, style.translations))}\n`);
@@ -236,15 +260,18 @@ export const report: AddCommand = (parent) => {
         n: number | undefined,
         options: { json?: boolean; markdown?: boolean; solutions?: boolean; verbose?: boolean },
       ) => {
-        const found = readReport(n);
-        if (options.json) return writeOut(reportJson(found));
+        if (options.json) return writeOut(reportJson(readReport(n)));
         const style = detectTextStyle((parent.parent ?? parent).opts().lang);
+        const isBrief = isBriefOutput(options);
+        if (!options.markdown && !options.solutions) return printReport(n, style, isBrief);
+
+        const found = readReport(n);
         const solutions = options.solutions ? revealSolutions(found) : undefined;
         const { translations } = style;
         writeOut(
           options.markdown
             ? reportMarkdown(found, translations, solutions)
-            : formatExamReport(found, style, solutions, isBriefOutput(options)),
+            : [...formatExamReport(found, style, { solutions, isBrief })].join(''),
         );
       },
     );

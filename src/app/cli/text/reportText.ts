@@ -92,42 +92,63 @@ function renderSolvedTask(task: TaskReport, { theme, translations, width }: Text
   return [`${theme.strong(truncateToWidth(title, Math.max(20, width - widthOf(result) - 2)))}  ${result}`];
 }
 
-/** The tasks with lost points, followed by one line for each solved task. */
-function renderTasksBriefly(report: ExamReport, style: TextStyle, solutions?: TaskSolutions): string[][] {
-  const tasks = listLossesFirst(report.tasks).map((task) => ({ ...task, title: formatReportedTitle(task) }));
-  return [
-    ...tasks.filter(({ points }) => points < 100).map((task) => renderTask(task, solutions?.get(task.n), style)),
-    ...tasks.filter(({ points }) => points === 100).map((task) => renderSolvedTask(task, style)),
-  ];
+/** Adds what takes seconds to find. */
+interface ReportCompletion {
+  diagnose(task: TaskReport): TaskReport;
+  /** Returns the report with the slips of all diagnoses. */
+  complete(): ExamReport;
 }
 
-export function formatExamReport(
-  report: ExamReport,
-  style: TextStyle,
-  solutions?: TaskSolutions,
-  isBrief = false,
-): string {
-  const { theme, translations } = style;
-  const blocks = isBrief
-    ? renderTasksBriefly(report, style, solutions)
-    : listAttemptedFirst(report.tasks).map((task) => renderTask(task, solutions?.get(task.n), style));
+interface ExamReportOptions {
+  solutions?: TaskSolutions | undefined;
+  /** The tasks with lost points come first, followed by one line for each solved task. */
+  isBrief?: boolean;
+  completion?: ReportCompletion;
+}
+
+const joinLines = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
+
+function* formatTasks(report: ExamReport, style: TextStyle, options: ExamReportOptions): Generator<string> {
+  const { solutions, isBrief, completion } = options;
+  const tasks = isBrief ? listLossesFirst(report.tasks) : listAttemptedFirst(report.tasks);
+
+  let previous: string[] = [];
+  for (const listed of tasks) {
+    const found = completion?.diagnose(listed) ?? listed;
+    const task = isBrief ? { ...found, title: formatReportedTitle(found) } : found;
+    const block =
+      isBrief && task.points === 100 ? renderSolvedTask(task, style) : renderTask(task, solutions?.get(task.n), style);
+    yield joinLines(block.length === 1 && previous.length === 1 ? block : ['', ...block]);
+    previous = block;
+  }
+}
+
+function formatConclusions(report: ExamReport, style: TextStyle, hasSolutions: boolean): string {
+  const { translations } = style;
   const lost = report.tasks.filter(({ points }) => points < 100);
   const commands = [
     ...(lost.some(({ repaired, withdrawn }) => !repaired && !withdrawn) ? ['report.repairTasks'] : []),
-    ...(lost.length > 0 && !solutions ? ['report.showSolutions'] : []),
+    ...(lost.length > 0 && !hasSolutions ? ['report.showSolutions'] : []),
   ].map((key) => formatUserMessage(translations.format(key, { number: report.number })));
-  const lines = [
-    theme.title(formatReportTitle(report, translations)),
-    ...renderVerdict(report, style),
-    '',
-    ...renderDomainPoints(report, style),
-    ...blocks.flatMap((block, i) => (block.length === 1 && blocks[i - 1]?.length === 1 ? block : ['', ...block])),
+
+  return joinLines([
     ...renderSection(translations.format('report.notes'), report.notepad ? [report.notepad.trimEnd()] : [], style),
     ...renderAnalysis(report, style),
     ...renderSection(translations.format('report.next'), renderSuggestions(report, style), style),
     ...(commands.length > 0 ? ['', ...commands] : []),
-  ];
-  return `${lines.join('\n')}\n`;
+  ]);
+}
+
+/** Yields each part when it is ready: the score, each task after its diagnosis, and then the analysis. */
+export function* formatExamReport(
+  report: ExamReport,
+  style: TextStyle,
+  options: ExamReportOptions = {},
+): Generator<string> {
+  const title = style.theme.title(formatReportTitle(report, style.translations));
+  yield joinLines([title, ...renderVerdict(report, style), '', ...renderDomainPoints(report, style)]);
+  yield* formatTasks(report, style, options);
+  yield formatConclusions(options.completion?.complete() ?? report, style, options.solutions !== undefined);
 }
 
 const escapeCell = (text: string): string => text.replaceAll('|', '\\|').replaceAll('\n', ' ');

@@ -46,9 +46,9 @@ it('counts a task that was only read as 0, in one line, and as a loss', async ()
   expect(model.skills.get('configmaps')?.results.map(({ score }) => score)).toEqual([0, 1]);
   expect(model.losses.open.map(({ subject }) => subject)).toEqual(['wl-offers']);
   expect(report.next[0]).toMatchObject({ id: 'wl-offers', why: '50 points, not attempted' });
-  expect(formatExamReport(report, { theme: plainTheme, width: 100, translations: loadTranslations('en') })).toMatch(
-    /\nTask 2: [\s\S]+\nTask 1: .* {2}0 of 50 points, not attempted\n\nAnalysis/,
-  );
+  expect(
+    [...formatExamReport(report, { theme: plainTheme, width: 100, translations: loadTranslations('en') })].join(''),
+  ).toMatch(/\nTask 2: [\s\S]+\nTask 1: .* {2}0 of 50 points, not attempted\n\nAnalysis/);
 });
 
 it.each(['cancel', 'finish'] as const)('keeps the undisplayed tasks new after `exam %s`', async (action) => {

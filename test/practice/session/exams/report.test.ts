@@ -20,6 +20,9 @@ import { buildExamReport } from '#practice/session/exams/report.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { initialClusterState } from '../../labs/learner.ts';
 
+const formatWholeReport = (...args: Parameters<typeof formatExamReport>): string =>
+  [...formatExamReport(...args)].join('');
+
 // Otherwise, the suggested commands would name the script of Vitest's worker.
 beforeAll(() => void vi.stubEnv('CKA_LAB_SHELL', '1'));
 afterAll(() => void vi.unstubAllEnvs());
@@ -139,7 +142,7 @@ const closed: Finding = { expected: 'an answer', found: 'none' };
 
 it('says that the hard exam does not count', () => {
   const record: ExamRecord = { ...bad, exam: 'hard', title: 'Hard exam', part: true };
-  expect(formatExamReport(reportAfter(record), style).split('\n')[2]).toBe(
+  expect(formatWholeReport(reportAfter(record), style).split('\n')[2]).toBe(
     'The hard exam counts neither toward your estimate nor as your recent exam.',
   );
 });
@@ -200,10 +203,10 @@ const before = {
 };
 
 it('renders the full report for an exam that ran out of time', () => {
-  expect(stripStyles(formatExamReport(reportAfter(bad, before), style))).toMatchSnapshot('text');
+  expect(stripStyles(formatWholeReport(reportAfter(bad, before), style))).toMatchSnapshot('text');
   expect(reportMarkdown(reportAfter(bad, before), style.translations)).toMatchSnapshot('Markdown');
   const korean = { ...style, translations: loadTranslations('ko') };
-  expect(stripStyles(formatExamReport(reportAfter(bad, before), korean))).toMatchSnapshot('Korean');
+  expect(stripStyles(formatWholeReport(reportAfter(bad, before), korean))).toMatchSnapshot('Korean');
 });
 
 it('on a terminal, starts with the lost points, and gives a solved task one line', () => {
@@ -214,7 +217,7 @@ it('on a terminal, starts with the lost points, and gives a solved task one line
     { lab: 'web', results: [passed, failed] },
     { lab: 'roles', results: [failed, failed] },
   ]);
-  expect(stripStyles(formatExamReport(reportAfter(record, before), style, undefined, true))).toMatchSnapshot();
+  expect(stripStyles(formatWholeReport(reportAfter(record, before), style, { isBrief: true }))).toMatchSnapshot();
 });
 
 it.each<[string, ExamRecord, string[], string[]]>([
