@@ -84,6 +84,35 @@ export function load(build) {
   return [{ label: 'a minute under load, in idle minutes', value: busy / idle, unit: 'x', aim: 4 }];
 }
 
+const logVolume = 'volumeMounts: [{name: logs, mountPath: /logs}]';
+const sidecarPod = `
+apiVersion: v1
+kind: Pod
+metadata: {name: counter}
+spec:
+  volumes: [{name: logs, emptyDir: {}}]
+  containers:
+  - {name: count, image: busybox, ${logVolume}, command: [sh, -c, 'while true; do date >> /logs/1.log; sleep 1; done']}
+  - {name: follow, image: busybox, ${logVolume}, command: [tail, -n+1, -F, /logs/1.log]}
+`;
+
+/** A Pod that has appended to a file every second for a day, and whose sidecar follows the file. */
+export function growingFile(build) {
+  build.run('kubectl apply -f -', { input: sidecarPod });
+  build.run('cka-lab clock advance 24h');
+  const toRows = (label, { wall, cpu, otherCpu, megabytes }) => [
+    { label, value: cpu / 1000, unit: 's CPU', wall, cpu, otherCpu, aim: 10 },
+    { label: 'its peak memory', value: megabytes, unit: 'MB', aim: 500 },
+  ];
+
+  const readLog = 'kubectl logs counter -c follow --tail=1';
+  return [
+    ...toRows('delete the Pod after a day', build.run('kubectl delete pod counter --now', { onCopy: true })),
+    ...toRows('read its log instead', build.run(readLog)),
+    ratioRow('read the log again', [build.measure(readLog)]),
+  ];
+}
+
 function raiseMaxPods(build) {
   const script = 'echo "maxPods: 250" | sudo tee -a /var/lib/kubelet/config.yaml && sudo systemctl restart kubelet';
   for (const node of build.run('kubectl get nodes -o jsonpath={.items[*].metadata.name}').stdout.split(' '))

@@ -11,6 +11,7 @@ import {
   exam,
   generatedTasks,
   getPods,
+  growingFile,
   growth,
   incidents,
   labs,
@@ -20,6 +21,7 @@ import {
   startup,
   why,
 } from './commands.mjs';
+import { controlPlane } from './controlPlane.mjs';
 import { firstStart } from './firstStart.mjs';
 import { idle, progress } from './idle.mjs';
 import { memory } from './memory.mjs';
@@ -40,6 +42,7 @@ const scenarios = {
   'create-deployment': createDeployment,
   scale,
   load,
+  'growing-file': growingFile,
   growth,
   labs,
   why,
@@ -63,6 +66,7 @@ const scenarios = {
   idle,
   progress,
   'real-kubectl': realKubectl,
+  'control-plane': controlPlane,
   serve,
   'catch-up': inProcess('catch-up'),
   logs: inProcess('logs'),
