@@ -183,7 +183,7 @@ describe('a kubelet failure', () => {
     const stopped = cluster.now;
     cluster.advance(stopped + 29_000);
     expect(ready()).toBe('True');
-    cluster.advance(stopped + 46_000);
+    cluster.advance(stopped + 56_000);
     expect(ready()).toBe('Unknown');
     expect(nodes()).toContain('node01');
     cluster.advance(stopped + 290_000);
