@@ -5,7 +5,7 @@ import { openClusterCopy } from '#cluster/fork.ts';
 import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { EffectLog } from '#lib/effects.ts';
 import { spendWork, WorkBudget } from '#lib/sim/index.ts';
-import { isIncompleteCommand } from '../terminal/index.ts';
+import { isIncompleteCommand, type SavedShell } from '../terminal/index.ts';
 import { EndlessWait } from '../terminal/scripts/driver.ts';
 import { createTerminal, runInSimulatedTime } from '../terminal/scripts/userScript.ts';
 import { startingTerminalOf } from '../walkthrough/typing.ts';
@@ -16,6 +16,8 @@ import type { DiagnosedTask, Work, WorkStep } from './types.ts';
 /** A command of a script and the state after it. */
 export interface ScriptStep extends WorkStep {
   after: ClusterState;
+  /** The shell in which it has run. */
+  shell?: SavedShell | undefined;
 }
 
 export interface ScriptRun extends Work {
@@ -47,19 +49,20 @@ export function splitScript(script: string): string[] {
   return commands;
 }
 
-type LineResult = Pick<WorkStep, 'hasFailed' | 'effects'>;
+type LineResult = Pick<ScriptStep, 'hasFailed' | 'effects' | 'shell'>;
 
 /** Returns a function that runs a command in the user's shell. */
 export function openShell(cluster: Cluster, maxTime = maxCommandTime): (line: string) => LineResult {
   const terminal = createTerminal(cluster, startingTerminalOf(cluster.state));
   return (line) => {
+    const shell = terminal.state.shells.at(-1);
     const log = new EffectLog();
     const program = terminal.observer.log(log, terminal.script(line, { out: () => {}, err: () => {} }));
     try {
       const status = runInSimulatedTime(program, cluster, {}, { total: maxTime, work: new WorkBudget(maxCommandWork) });
-      return { hasFailed: status !== 0, effects: log.summarize(status) };
+      return { hasFailed: status !== 0, effects: log.summarize(status), shell };
     } catch (error) {
-      if (error instanceof EndlessWait) return { hasFailed: true, effects: log.summarize() };
+      if (error instanceof EndlessWait) return { hasFailed: true, effects: log.summarize(), shell };
       throw error;
     }
   };

@@ -1,29 +1,21 @@
 // Diagnoses the work of a script, as if a user had typed its commands.
-import { readPages } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { listCheckNotes } from '#app/ui/text/diagnosis.ts';
-import { diagnose } from '#practice/diagnosis/index.ts';
 import { formatPhrase, formatPhrases } from '#practice/diagnosis/phrases.ts';
 import {
-  forkCluster,
   recordLines,
   recordReference,
   recordScript,
   type ScriptRun,
   splitScript,
 } from '#practice/diagnosis/scripts.ts';
-import { listFailures } from '#practice/diagnosis/trial.ts';
 import type { DiagnosedTask, Diagnosis, Phrase, RepairStep, Work } from '#practice/diagnosis/types.ts';
 import type { CheckResult, Lab } from '#practice/labs/index.ts';
-import { DocsCatalog } from '#practice/session/docsCatalog.ts';
 import { formatRepairMarkdown } from '#practice/session/hints/text.ts';
-import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
 import { prepareLabCached } from '../labs/learner.ts';
+import { describeSubmission, type Submission, submitWork } from './submission.ts';
 
-export interface ScriptDiagnosis {
-  diagnosis: Diagnosis | undefined;
-  /** Those of the failed checks. */
-  results: readonly CheckResult[];
+export interface ScriptDiagnosis extends Submission {
   /** The first lines that a user would read. */
   text: string;
 }
@@ -78,15 +70,8 @@ export class ScriptedTask {
   }
 
   diagnoseWork(work: Work, hasRepair = true): ScriptDiagnosis {
-    const { task, solution } = this;
-    const results = listFailures(task, forkCluster(work.state));
-    const { diagnosis } = diagnose(task, work, results, {
-      maxWork: maxDiagnosisWork.patient,
-      solution,
-      docs: new DocsCatalog({ pages: readPages }).forDiagnosis(task.lab),
-      isQuick: !hasRepair,
-    });
-    return { diagnosis, results, text: formatPhrases(listPhrases(diagnosis), loadTranslations('en')) };
+    const submission = submitWork(this.task, work, this.solution, !hasRepair);
+    return { ...submission, text: formatPhrases(listPhrases(submission.diagnosis), loadTranslations('en')) };
   }
 }
 
@@ -118,14 +103,16 @@ export function describeWrongScripts(lab: Lab, describeHints?: (script: Diagnose
   const scripted = new ScriptedTask({ ...lab, wrong: {} }, prepareLabCached(lab));
   const lines = Object.entries(lab.wrong).flatMap(([name, script]) => {
     const work = recordScript(scripted.task, script);
-    const { diagnosis, text, results } = scripted.diagnoseWork(work);
-    if (!diagnosis) return `${name}: none`;
+    const submission = scripted.diagnoseWork(work);
+    const { diagnosis, text, results } = submission;
+    if (!diagnosis) return [`${name}: none`, `  ${describeSubmission(submission)}`];
 
     const hints = describeHints?.({ name, task: scripted.task, work, results, diagnosis });
     const { isHidden, kind, repair, gap } = diagnosis;
     const notes = [
       ...(gap ? ['(not stated in the task)'] : []),
       ...listCheckNotes({ diagnosis }, loadTranslations('en')),
+      describeSubmission(submission),
       ...(hints ? [hints] : []),
     ];
     const steps = [...notes, ...repair.flatMap(formatStep)].map((line) => `  ${line}`.trimEnd());

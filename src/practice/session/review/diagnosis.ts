@@ -183,16 +183,13 @@ export function guardSearch<Result>(run: () => Result): Result | undefined {
 
 export const guardDiagnosis = (run: () => DiagnosisResult | undefined): DiagnosisResult => guardSearch(run) ?? notFound;
 
-/** Slow, unless the result is saved. */
-export function diagnoseAttempt(
+/** Slow. `results` are those of all checks in the last state of the attempt. */
+export function diagnoseRecord(
   store: SessionStore,
   attempt: RecordedAttempt,
   results: readonly CheckResult[],
-  maxWork = maxDiagnosisWork.patient,
-): SavedDiagnosis {
-  const options = optionsOfBudget(maxWork);
-  const known = readDiagnosis(store, attempt, results, options.isQuick);
-  if (known) return known;
+  options: DiagnosisOptions,
+): Omit<SavedDiagnosis, 'key'> {
   const found = guardDiagnosis(() => {
     const work = loadWork(store, attempt);
     if (!work) return undefined;
@@ -206,11 +203,25 @@ export function diagnoseAttempt(
     const omitted = work && findOmittedItem({ ...work, results }, found.diagnosis);
     return { ...found, ...proveSlips(attempt, found.diagnosis, results, keepsChain(attempt), omitted) };
   };
-  const result = {
+
+  return {
     ...guardDiagnosis(addSlips),
-    key: keyOf(attempt, results),
     ...(options.isQuick && (found.diagnosis || !found.isComplete) && { isQuick: true }),
   };
+}
+
+/** Slow, unless the result is saved. */
+export function diagnoseAttempt(
+  store: SessionStore,
+  attempt: RecordedAttempt,
+  results: readonly CheckResult[],
+  maxWork = maxDiagnosisWork.patient,
+): SavedDiagnosis {
+  const options = optionsOfBudget(maxWork);
+  const known = readDiagnosis(store, attempt, results, options.isQuick);
+  if (known) return known;
+
+  const result = { ...diagnoseRecord(store, attempt, results, options), key: keyOf(attempt, results) };
   store.attempts?.saveDiagnosis(attempt.id, result);
   return result;
 }

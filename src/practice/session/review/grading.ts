@@ -37,6 +37,8 @@ export interface GradingTarget {
 const listCheckGrades = ({ results }: LabScore): StateGrade['checks'] =>
   results.map((result) => ({ id: result.id, holds: checkStatusOf(result) !== 'failed', findings: result.findings }));
 
+type RecordReader = Pick<AttemptStore, 'read' | 'recordFiles' | 'readState' | 'readFile' | 'readGrades' | 'saveGrades'>;
+
 export class RecordedAttempt {
   readonly record: AttemptRecord;
   readonly lab: Lab;
@@ -52,7 +54,7 @@ export class RecordedAttempt {
   /** With a `snapshot`, no lock is taken. */
   constructor(
     store: SessionStore,
-    private readonly attemptStore: AttemptStore,
+    private readonly attemptStore: RecordReader,
     readonly id: number,
     snapshot?: AttemptSnapshot,
   ) {

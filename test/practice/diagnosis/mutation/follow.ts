@@ -52,11 +52,12 @@ function isWorse(result: CheckResult, earlier: readonly CheckResult[]): boolean 
   return !before || addsFinding(before, result);
 }
 
-/** The work is not modified. It may have no steps, if only its state is known. */
+/** The work is not modified. It may have no steps, if only its state is known. `first` is its diagnosis, if that is known. */
 export function followHints(
   task: DiagnosedTask,
   from: Work,
   options: Pick<DiagnosisOptions, 'maxWork' | 'solution'>,
+  first?: Diagnosis,
 ): FollowedHints {
   const { maxWork, solution = recordReference(task, task.lab.solution) } = options;
   const diagnoses: Diagnosis[] = [];
@@ -71,7 +72,9 @@ export function followHints(
     const results = listFailures(task, forkCluster(work.state));
     if (results.length === 0) return end('solved');
     if (repaired && results.some((result) => isWorse(result, repaired ?? []))) return end('damage');
-    const { diagnosis } = diagnose(task, work, results, { maxWork, solution, includesStart: true });
+    const diagnosis =
+      (work === from ? first : undefined) ??
+      diagnose(task, work, results, { maxWork, solution, includesStart: true }).diagnosis;
     if (diagnosis) diagnoses.push(diagnosis);
     if (!diagnosis?.repair[0]) return end(diagnosis && task.lab.hints.length > 0 ? 'ownHints' : 'noRepair');
     const { retry } = diagnosis.repair[0];

@@ -9,7 +9,10 @@ for (const seed of [2, 4, 6, 17, 24, 31])
     expect(results).not.toEqual([]);
     expect(results.filter(isDeadEnd)).toEqual([]);
     const misses = results.filter(
-      (result) => result.accusesNoise || (result.command !== 'omitted' && !result.isBlameRight),
+      (result) =>
+        result.accusesNoise ||
+        result.isNamespaceSlip === false ||
+        (result.command !== 'omitted' && !result.isBlameRight),
     );
     expect(
       misses.map(({ mutation }) => mutation.split(':')[0]),

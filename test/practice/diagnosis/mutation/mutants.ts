@@ -11,12 +11,21 @@ import type { DiagnosedTask } from '#practice/diagnosis/types.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
 import { generateTask } from '#practice/families/index.ts';
 import { drawValues, type Lab, withValues } from '#practice/labs/index.ts';
+import { statesNamespace } from '#practice/labs/stated.ts';
 import { formatRepairMarkdown } from '#practice/session/hints/text.ts';
 import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
 import { createIncidentWith, prepareIncident } from '../../labs/incidents/proof.ts';
 import { prepareLabCached } from '../../labs/learner.ts';
+import { type Submission, submitWork } from '../submission.ts';
 import { type FollowedHints, followHints } from './follow.ts';
-import { combineMutations, listCopies, listMutations, listSecondValues, type Mutation } from './mutations.ts';
+import {
+  addUnrelatedFailure,
+  combineMutations,
+  listCopies,
+  listMutations,
+  listSecondValues,
+  type Mutation,
+} from './mutations.ts';
 import { addNoise, freePrefix, noisePrefix, renameFreeNames, respell, type ScriptLine } from './noise.ts';
 import { Choices } from './random.ts';
 
@@ -35,6 +44,11 @@ export interface MutantResult {
   accusesNoise: boolean;
   /** Set if the hints have named a second mistake: whether the first diagnosis said that there is more. */
   announcesOther?: boolean;
+  /** Set if only a `-n` that the task states was left out: whether that is saved as a slip, and is no gap. */
+  isNamespaceSlip?: boolean;
+  /** The kinds of the saved slips. */
+  slips: string[];
+  opensLoss: boolean;
   outcome: FollowedHints['outcome'];
   needsRetry: boolean;
   script: string[];
@@ -85,8 +99,10 @@ function isCulprit(lines: readonly ScriptLine[], index: number, named: number): 
 const accusedName = new RegExp(`${noisePrefix}|descibe|(is \`|has \`\\S*[nN]ame: )${freePrefix}`);
 
 function judge(
+  { lab }: DiagnosedTask,
   mutation: Mutation,
   { steps }: ScriptRun,
+  { slips, opensLoss, diagnosis }: Submission,
   { diagnoses, outcome }: FollowedHints,
 ): Omit<MutantResult, 'seed' | 'task'> {
   const { kind, description, lines, index, otherIndex } = mutation;
@@ -96,6 +112,8 @@ function judge(
   const named = (first?.command ?? 0) - 1;
   const accusesPrefix = kind === 'prefix' && first !== undefined && first.kind !== 'unfinished';
   const inventsOther = otherIndex === undefined && !!first?.others;
+  const namespace = kind === 'missingNamespace' ? /([\w-]+) ->/.exec(description)?.[1] : undefined;
+  const kinds = slips.map((slip) => slip.kind);
   return {
     mutation: `${kind}: ${description}`,
     command: index === undefined ? 'omitted' : steps[index]?.hasFailed ? 'failed' : 'accepted',
@@ -103,6 +121,10 @@ function judge(
     ...(otherIndex !== undefined &&
       diagnoses[1]?.kind === 'mistake' && { announcesOther: !!(first?.others || first?.unexplained) }),
     accusesNoise: accusesPrefix || inventsOther || lines[named]?.isNoise === true || accusedName.test(text),
+    ...(namespace &&
+      statesNamespace(lab, namespace) && { isNamespaceSlip: kinds.includes('namespace') && !diagnosis?.gap }),
+    slips: kinds,
+    opensLoss,
     outcome,
     needsRetry: diagnoses.some(({ repair }) => repair[0]?.retry !== undefined),
     script: steps.map(({ line, hasFailed }, i) => `${i + 1}${i === index ? '*' : ''}${hasFailed ? '!' : ''} ${line}`),
@@ -124,9 +146,10 @@ function followMutants(seed: number, task: DiagnosedTask, mutations: readonly Mu
     const work = play(task, mutation.lines);
     // A rejected value leaves an incident as it was, and its hints then follow the fault.
     if (lab.incident && work.steps[mutation.index ?? 0]?.effects?.error) return [];
-    const followed = followHints(task, work, options);
+    const submission = submitWork(task, work, options.solution);
+    const followed = followHints(task, work, options, submission.diagnosis);
     const isHarmless = followed.outcome === 'solved' && followed.diagnoses.length === 0;
-    return isHarmless ? [] : { seed, task: lab.id, ...judge(mutation, work, followed) };
+    return isHarmless ? [] : { seed, task: lab.id, ...judge(task, mutation, work, submission, followed) };
   });
 }
 
@@ -144,8 +167,11 @@ function runInTask(seed: number, isSelected: (mutation: Mutation) => boolean): M
     ...choices.shuffle([...byKind.values()]).slice(0, mutantsPerSeed),
     ...choices.shuffle(listCopies(lines, run)).slice(0, 1),
     ...(choices.oneIn(2) ? combineMutations(all, lines) : []),
+    ...addUnrelatedFailure(all, run, choices),
   ];
-  return followMutants(seed, task, mutations.filter(isSelected));
+  // Every task that has a namespace to leave out tests that rule.
+  const selected = new Set([...mutations, ...[byKind.get('missingNamespace') ?? []].flat()]);
+  return followMutants(seed, task, [...selected].filter(isSelected));
 }
 
 /** Takes the first fault whose repair writes a value. */
@@ -182,6 +208,11 @@ export function runMutants(seed: number, onlyKind?: string): MutantResult[] {
 
 export const isDeadEnd = ({ outcome }: MutantResult): boolean => !['solved', 'restarted', 'ownHints'].includes(outcome);
 
+const isUnrelated = ({ mutation }: MutantResult): boolean => mutation.startsWith('unrelatedFailure');
+
+export const breaksRule = (result: MutantResult): boolean =>
+  isDeadEnd(result) || result.isNamespaceSlip === false || (isUnrelated(result) && result.accusesNoise);
+
 export function summarizeMutants(results: readonly MutantResult[]): Record<string, number | string> {
   const count = (test: (result: MutantResult) => boolean): number => results.filter(test).length;
   const countRight = (command: MutantResult['command']): string =>
@@ -189,6 +220,9 @@ export function summarizeMutants(results: readonly MutantResult[]): Record<strin
   return {
     Mutants: results.length,
     'Noise accused': count(({ accusesNoise }) => accusesNoise),
+    'Unrelated failures named': `${count((each) => isUnrelated(each) && each.accusesNoise)} of ${count(isUnrelated)}`,
+    'Missing -n saved as a slip': `${count(({ isNamespaceSlip }) => isNamespaceSlip === true)} of ${count((each) => 'isNamespaceSlip' in each)}`,
+    'Missing -n that opens a loss': count((each) => 'isNamespaceSlip' in each && each.opensLoss),
     'Dead ends': count(isDeadEnd),
     'Diffs that do not apply': count(({ outcome }) => outcome === 'mismatch'),
     'Repairs that add a finding': count(({ outcome }) => outcome === 'damage'),

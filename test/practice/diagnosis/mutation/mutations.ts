@@ -7,7 +7,8 @@ import type { ScriptRun } from '#practice/diagnosis/scripts.ts';
 import { asWholeValue, hasValue } from '#practice/diagnosis/words.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
-import type { ScriptLine } from './noise.ts';
+import { noisePrefix, type ScriptLine } from './noise.ts';
+import type { Choices } from './random.ts';
 
 export interface Mutation {
   kind: string;
@@ -129,6 +130,39 @@ export function combineMutations(mutations: readonly Mutation[], lines: readonly
       description: `${first.description}, and ${second.description}`,
     },
   ];
+}
+
+/** Commands that fail, and that would have changed nothing of the task. Those of its own programs come first. */
+function listUnrelatedFailures({ steps }: ScriptRun): string[] {
+  const runs = steps.flatMap(({ effects }) => effects?.programs ?? []);
+  const ofProgram: Readonly<Record<string, string>> = {
+    helm: `helm uninstall ${noisePrefix}old`,
+    'apt-get': `sudo apt-get install -y ${noisePrefix}tool`,
+    systemctl: `sudo systemctl restart ${noisePrefix}agent`,
+    cp: `sudo cp ${noisePrefix}notes.txt /tmp/${noisePrefix}copy.txt`,
+  };
+  const own = runs.flatMap(({ argv: [name = ''], host }) => {
+    const line = ofProgram[name];
+    return line ? `${name === 'helm' ? '' : `ssh ${host} `}${line}` : [];
+  });
+
+  return own.length > 0
+    ? own
+    : [
+        `kubectl apply -f ${noisePrefix}missing.yaml`,
+        `echo 'kind: [Lease' > ${noisePrefix}draft.yaml; kubectl apply -f ${noisePrefix}draft.yaml`,
+        `kubectl create configmap --from-literal=${noisePrefix}key=value`,
+      ];
+}
+
+/** Adds a failed command that has nothing to do with the first mistake or omission of a script. */
+export function addUnrelatedFailure(mutations: readonly Mutation[], run: ScriptRun, choices: Choices): Mutation[] {
+  const mutation = mutations.find(({ index }) => index === undefined) ?? mutations[0];
+  const [text] = choices.shuffle(listUnrelatedFailures(run));
+  if (!mutation || !text) return [];
+
+  const lines = mutation.lines.toSpliced(-1, 0, { text, isNoise: true });
+  return [{ ...mutation, kind: 'unrelatedFailure', lines, description: `${mutation.description}, and ${text}` }];
 }
 
 /** Returns the values that a difference writes, and that the faulty place does not have. */
