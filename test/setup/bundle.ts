@@ -1,4 +1,4 @@
-// Gives the tests src/ as one native module. Vite would take half a minute to transform its 2,600 files, each worker
+// Gives the tests src/ as one native module. Vite would take half a minute to transform its files, each worker
 // would load them one by one, and every call between two of them would pass through a getter.
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
@@ -7,6 +7,7 @@ import { build, stop } from 'esbuild';
 import type { Plugin } from 'vitest/config';
 import { inkAtOnce } from '../../build/ink.mjs';
 import { bundlePath } from './bundlePath.ts';
+import { type ConditionSettings, defineRecorder, recordConditions } from './conditions.ts';
 
 /** Returns an import as seen from the root, if the bundle serves it. That includes Ink, because it is patched. */
 function toBundledId(id: string): string | undefined {
@@ -49,12 +50,16 @@ function replaceFile(path: string, contents: string | Uint8Array): void {
   renameSync(`${path}.${process.pid}`, path);
 }
 
+const defineRequire = "const require = (await import('node:module')).createRequire(import.meta.url);";
+
 /** Builds the bundle, unless it is up to date. */
 export async function bundleForTests(root: string): Promise<void> {
   const entry = createEntry(root);
   const inputs = [...listPaths(root, ['src', 'build']), join(root, 'package-lock.json')];
   const times = inputs.map((path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs);
-  const stamp = [root, times.join(), entry].join('\n');
+  const { TEST_CONDITIONS: settings } = process.env;
+  const conditions: ConditionSettings | undefined = settings && JSON.parse(readFileSync(settings, 'utf8'));
+  const stamp = [root, times.join(), entry, settings].join('\n');
   const stampPath = join(root, `${bundlePath}.inputs`);
   if (existsSync(stampPath) && readFileSync(stampPath, 'utf8') === stamp) return;
   const { outputFiles } = await build({
@@ -71,8 +76,8 @@ export async function bundleForTests(root: string): Promise<void> {
     logLevel: 'error',
     external: sharedPackages,
     alias: { 'react-devtools-core': join(root, 'build/devtools.mjs') },
-    banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url);" },
-    plugins: [inkAtOnce(root)],
+    banner: { js: defineRequire + (conditions ? defineRecorder(conditions) : '') },
+    plugins: [inkAtOnce(root), ...(conditions ? [recordConditions(root, conditions)] : [])],
   });
   await stop();
   for (const { path, contents } of outputFiles) replaceFile(path, contents);
