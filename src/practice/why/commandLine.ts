@@ -1,6 +1,8 @@
 // Reads a traced line from its syntax tree. Its effects lack the programs that hang, and the variables of the others.
-import { findSimpleCommands } from '#linux/shell/syntaxTree.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { findSimpleCommands, type SimpleCommand } from '#linux/shell/syntaxTree.ts';
 import { parseSshArguments } from '#node/commands/index.ts';
+import type { CommandTrace } from './types.ts';
 
 interface TracedCommand {
   /** The assignments, the name and the arguments, without quotes. */
@@ -30,4 +32,26 @@ export function listTracedCommands(line: string): TracedCommand[] {
 export function findNamedValue(words: readonly string[], name: string): string | undefined {
   const at = words.findLastIndex((word) => word === name || word.startsWith(`${name}=`));
   return words[at] === name ? words[at + 1] : words[at]?.slice(name.length + 1);
+}
+
+const hasExpansion = (word: string): boolean => /[$`]/.test(word.replace(/'[^']*'/g, ''));
+
+/** Returns the line with the arguments that a failed kubectl or helm has received, in place of an alias or of variables. */
+export function expandFailedCommand({ command, effects }: CommandTrace): string {
+  const { argv = [] } = effects?.error?.program ?? {};
+  const [program = ''] = argv;
+  // The effects have only the beginning of a long argument.
+  if (!/^(kubectl|helm)$/.test(program) || argv.some((word) => word.endsWith('…'))) return command;
+
+  const programs = effects?.programs.map((run) => run.argv[0]) ?? [];
+  const isOwnName = ({ values: [name] }: SimpleCommand): boolean => name === program || name === 'k';
+  const listLiterals = ({ words, values }: SimpleCommand): string[] =>
+    values.filter((_, i) => i > 0 && !hasExpansion(words[i] ?? '') && !words[i]?.startsWith('~'));
+  const [typed] = findSimpleCommands(command)
+    .filter((each) => each.words.length > 0 && (isOwnName(each) || !programs.includes(each.values[0])))
+    .filter((each) => listLiterals(each).every((word) => argv.includes(word)))
+    .sort((a, b) => listLiterals(b).length - listLiterals(a).length);
+
+  if (!typed || (isOwnName(typed) && !typed.words.some(hasExpansion))) return command;
+  return typed.replace(argv.map(quoteWord));
 }

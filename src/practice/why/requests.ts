@@ -26,8 +26,9 @@ function isPrinted({ response: { code, body } }: Exchange, output: string): bool
 }
 
 export function findFailedRequest(trace: CommandTrace, context: WhyContext): Question | undefined {
-  const { requests, output, denials, status } = trace;
-  if (status === 0 || !context.cluster.transport) return undefined;
+  const { requests, output, denials, status, effects } = trace;
+  // A pipeline has the status of its last program.
+  if ((status === 0 && !effects?.error) || !context.cluster.transport) return undefined;
 
   const attributes =
     denials.find((each) => output.includes(formatForbiddenMessage(each))) ??
@@ -186,11 +187,12 @@ function explainNotFound({ request, response }: Exchange, input: Location, conte
   if (namesakes.some(({ metadata }) => metadata.namespace === missing.namespace)) return { steps: [] };
 
   const answer = explainMissingMirrorPod(missing, context) ?? explainMissingObject(missing, input, context);
-  const elsewhere = namesakes[0]?.metadata.namespace;
+  const actual = namesakes.flatMap(({ metadata }) => metadata.namespace ?? []);
+  const [elsewhere] = actual;
   if (!answer.cause || !elsewhere) return answer;
 
   const text = joinSentences(answer.cause.text, sentence('requests.addNamespace', { namespace: elsewhere }));
-  return { ...answer, cause: { ...answer.cause, text } };
+  return { ...answer, cause: { ...answer.cause, text, namespaces: { searched: namespace ?? '', actual } } };
 }
 
 /** Explains a failed `kubectl exec`, `logs`, `attach` or `port-forward`. */

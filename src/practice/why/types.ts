@@ -49,9 +49,11 @@ export interface Cause {
   where: readonly Location[];
   /**
    * A `limit` is one of the lab, an `echo` only repeats the command's error, and `wrongPort` is a Service's target port.
-   * A `syntax` error is in a manifest that cannot be parsed, or that one small edit makes valid.
+   * An `unparsable` manifest is not YAML. A `syntax` error is in any other one that a small edit makes valid.
    */
-  kind?: 'limit' | 'echo' | 'wrongPort' | 'immutable' | 'wrongHost' | 'syntax';
+  kind?: 'limit' | 'echo' | 'wrongPort' | 'immutable' | 'wrongHost' | 'unparsable' | 'syntax';
+  /** Set if the command has looked in one namespace for an object or a release that is in others. */
+  namespaces?: { searched: string; actual: readonly string[] };
   /** The user's command without the mistake. */
   fix?: string | undefined;
 }

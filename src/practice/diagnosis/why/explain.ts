@@ -7,6 +7,7 @@ import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { findSimilarName } from '#lib/formats/editDistance.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { deepEqual } from '#lib/json.ts';
+import { expandFailedCommand } from '../../why/commandLine.ts';
 import { findCommandFailure, listSymptoms } from '../../why/explainers.ts';
 import { listAlarmSymptoms } from '../../why/hosts/etcdAlarm.ts';
 import { findEtcdDialError } from '../../why/hosts/etcdClient.ts';
@@ -170,7 +171,8 @@ export function explainObject(state: ClusterState, name: ObjectName): Explanatio
 
 export function askAboutCommand(state: ClusterState, command: UserCommand): Explanation {
   const cluster = copyCluster(state);
-  const trace = traceCommand(cluster, command);
+  const typed = traceCommand(cluster, command);
+  const trace = { ...typed, command: expandFailedCommand(typed) };
 
   // The objects that the command has created may be what fails.
   const context = createWhyContext(cluster.state);

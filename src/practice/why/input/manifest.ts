@@ -176,7 +176,7 @@ export function explainDiagnosis(document: ManifestDocument, found: Diagnosis, h
   const edit = chooseEdit(found.edits ?? [], document.check);
   const index = edit?.index ?? found.index;
   const line = document.lines[index ?? 0] ?? '';
-  const isSyntax = (edit ?? found.corrected ?? document.stoppedAt) !== undefined;
+  const kind = document.stoppedAt === undefined ? (edit ?? found.corrected) && 'syntax' : 'unparsable';
   const summary = edit ? found.text : sentence('slips.rejected', { file: document.file });
   return {
     steps: [
@@ -188,7 +188,7 @@ export function explainDiagnosis(document: ManifestDocument, found: Diagnosis, h
     cause: {
       text: edit?.text ?? found.text,
       where: [locateLine(document, index)],
-      ...(isSyntax && { kind: 'syntax' }),
+      ...(kind && { kind }),
     },
   };
 }

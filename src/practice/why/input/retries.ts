@@ -1,5 +1,6 @@
 // Repeats a failed command on a copy as root, or in another namespace. Only a run that succeeds names a cause.
 
+import { parseRequestInfo } from '#kubernetes/apiserver/route.ts';
 import { isPermissionError } from '#lib/effects.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { dependsOnShell, findSimpleCommands, type SimpleCommand } from '#linux/shell/syntaxTree.ts';
@@ -75,8 +76,11 @@ export function retryAsRoot(
   };
 }
 
-function setHelmNamespace({ words, values, replace }: SimpleCommand, namespace: string): string {
-  const start = values.indexOf('helm') + 1;
+export const isClientName = (word: string): boolean => /^(kubectl|k|helm)$/.test(word);
+
+/** Returns the line in which this command of kubectl or helm has the namespace. */
+export function setNamespace({ words, values, replace }: SimpleCommand, namespace: string): string {
+  const start = values.findIndex(isClientName) + 1;
   const args = words
     .slice(start)
     .filter((word, i, all) => !/^(-n|--namespace(=|$))/.test(word) && !/^(-n|--namespace)$/.test(all[i - 1] ?? ''));
@@ -84,7 +88,7 @@ function setHelmNamespace({ words, values, replace }: SimpleCommand, namespace: 
 }
 
 export function retryInReleaseNamespace(
-  { command, effects }: CommandTrace,
+  { command, effects, requests }: CommandTrace,
   shell: UserShell,
   { cluster, client }: WhyContext,
 ): Cause | undefined {
@@ -96,9 +100,12 @@ export function retryInReleaseNamespace(
     .filter(({ metadata }) => args.includes(metadata.labels?.name ?? ''));
   const releases = new Map(records.map(({ metadata }) => [metadata.namespace, metadata.labels?.name]));
   const commands = findSimpleCommands(command).filter(({ values }) => values.includes('helm'));
+  const searched = requests.map(({ request }) => parseRequestInfo(request).namespace).find(Boolean) ?? '';
   for (const [namespace = '', name = ''] of releases) {
-    const fix = commands.map((each) => setHelmNamespace(each, namespace)).find((line) => succeeds(shell, line));
-    if (fix) return { text: sentence('slips.releaseNamespace', { name, namespace }), where: [inCommand], fix };
+    const fix = commands.map((each) => setNamespace(each, namespace)).find((line) => succeeds(shell, line));
+    const namespaces = { searched, actual: [...releases.keys()].filter((each) => each !== undefined) };
+    if (fix)
+      return { text: sentence('slips.releaseNamespace', { name, namespace }), where: [inCommand], fix, namespaces };
   }
   return undefined;
 }
