@@ -30,10 +30,12 @@ const longestBackoffMs = 300_000;
 export const findVisibleFault = (cluster: Cluster, { faults }: IncidentPlan, host = 'base'): PlannedFault | undefined =>
   faults.find(({ evidence }) => matchesOutput(evidence, runScriptOnHost(cluster, host, evidence.run)));
 
-/** An evicted Pod keeps the log and the status of a fault after its repair. */
-function deleteReplacedPods(copy: Cluster): void {
+/** Events and evicted Pods keep the evidence of a fault after its repair. An open fault produces it again. */
+function deleteHistory(copy: Cluster): void {
   withApi(() => {
     const { client } = createLabWorld(copy);
+    for (const { metadata } of client.list('events', { fieldSelector: 'type=Warning' }))
+      client.delete('events', metadata.name, metadata.namespace);
     for (const { metadata } of client.list('pods').filter(isPodTerminal))
       if (metadata.ownerReferences?.some(({ kind }) => kind === 'ReplicaSet'))
         client.delete('pods', metadata.name, metadata.namespace);
@@ -41,15 +43,25 @@ function deleteReplacedPods(copy: Cluster): void {
   });
 }
 
-/** Returns the first fault that is still present once repairs have taken effect. The cluster is not modified. */
-export function findOpenFault(cluster: Cluster, plan: IncidentPlan, host = 'base'): PlannedFault | undefined {
+/** Returns a copy on which the user's repairs have taken effect. */
+function awaitRepairs(cluster: Cluster): Cluster {
   const copy = openClusterCopy(cluster.state);
   copy.advance(copy.now + apiRecoveryMs);
   if (copy.transport) {
-    deleteReplacedPods(copy);
+    deleteHistory(copy);
     copy.advance(copy.now + longestBackoffMs);
   }
-  return findVisibleFault(copy, plan, host);
+  return copy;
+}
+
+/** Returns the first fault that is still present. The cluster is not modified. */
+export const findOpenFault = (cluster: Cluster, plan: IncidentPlan, host = 'base'): PlannedFault | undefined =>
+  findVisibleFault(awaitRepairs(cluster), plan, host);
+
+/** A fault that another one hides is not listed. */
+export function listOpenFaults(cluster: Cluster, plan: IncidentPlan, host: string): PlannedFault[] {
+  const copy = awaitRepairs(cluster);
+  return plan.faults.filter((fault) => findVisibleFault(copy, { ...plan, faults: [fault] }, host));
 }
 
 /** Returns false if the repair does not finish. */

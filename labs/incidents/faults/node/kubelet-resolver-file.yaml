@@ -29,7 +29,7 @@ inject:
             - {name: preview, image: "nginx:1.29"}
     EOF
 evidence:
-  run: ssh __NODE__ sudo journalctl -u kubelet -n 5 --no-pager
+  run: ssh __NODE__ sudo journalctl -u kubelet --since -1min --no-pager
   pattern: 'resolv.conf: no such file'
   isError: true
 investigation: |

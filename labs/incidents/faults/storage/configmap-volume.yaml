@@ -34,6 +34,10 @@ repair: |
   # Use the existing ConfigMap
   kubectl patch deployment __TIER__ -n __NS__ \
     -p '{"spec": {"template": {"spec": {"volumes": [{"name": "config", "configMap": {"name": "__TIER__-config"}}]}}}}'
+also:
+  - |
+    kubectl get configmap __TIER__-config -n __NS__ -o yaml | sed 's/name: __TIER__-config$/name: __TIER__-conf/' | kubectl create -f -
+    sleep 130
 explanation: >-
   The Pods stay in `ContainerCreating` or `Init`, because the kubelet starts no container until every volume is
   mounted. The ConfigMap is named `__TIER__-config`.

@@ -7,8 +7,9 @@ import { runCancelable } from '#lib/sim/index.ts';
 import { isSymptomAspect } from '../../labs/incidents/health/examination.ts';
 import { type CheckResult, isCrossed, type Lab, type PlannedFault } from '../../labs/index.ts';
 import { namespaceFlag, sentence, step } from '../../why/steps.ts';
-import type { Chain } from '../../why/types.ts';
+import type { Chain, Sentence } from '../../why/types.ts';
 import { findOpenFault, repairFault } from '../incidentHints.ts';
+import { hasValue } from '../words.ts';
 import { mayHaveCause } from './awaited.ts';
 import { createCheckContext, explainCheck } from './checks.ts';
 import { commandOnHost, copyCluster, traceCommand } from './context.ts';
@@ -31,9 +32,26 @@ function explainTrialRestart(state: ClusterState, { namespace }: Lab): Chain | u
   );
 }
 
-function createsObjects(state: ClusterState, command: string): boolean {
+/** Returns the names of the Pods that a command creates to test the cluster. Their Service has one of these names. */
+function listTestPods(state: ClusterState, command: string): string[] {
   const { requests } = traceCommand(copyCluster(state), commandOnHost('base', command));
-  return requests.some(({ response }) => response.code === 201 && response.body?.kind === 'Pod');
+  return requests.flatMap(({ response: { code, body } }) =>
+    code === 201 && body?.kind === 'Pod' ? body.metadata.name : [],
+  );
+}
+
+const namesAny = ({ params }: Sentence, names: readonly string[]): boolean =>
+  Object.values(params).some((value) =>
+    typeof value === 'object' ? namesAny(value, names) : names.some((name) => hasValue(String(value), name)),
+  );
+
+/** The user's cluster does not have the test's objects. */
+function omitTestObjects(chain: Chain, names: readonly string[]): Chain {
+  const steps = chain.steps.filter(
+    ({ text, command }) => !namesAny(text, names) && !names.some((name) => hasValue(command, name)),
+  );
+  const { cause } = chain;
+  return { ...chain, steps, cause: cause && namesAny(cause.text, names) ? undefined : cause };
 }
 
 /** In an incident, `fault` is the open one, whose symptom the chain follows. Its cause can be another fault. */
@@ -57,9 +75,10 @@ function explainFailure(
 
     const fault = findOpenFault(new Cluster(state, false), lab.incident, workHostOf(state).name);
     // Such a chain would name test objects that exist only in a copy, and follow whichever path the test took.
-    if (!isForReport && fault?.symptom && createsObjects(state, fault.symptom)) return undefined;
+    const testPods = fault?.symptom ? listTestPods(state, fault.symptom) : [];
+    if (!isForReport && testPods.length > 0) return undefined;
 
-    const chain = followSymptom(state, fault?.symptom);
+    const chain = omitTestObjects(followSymptom(state, fault?.symptom), testPods);
     // A hint does not tell the user to wait, so its evidence must be visible now.
     if (chain.cause) return { ...chain, fault, steps: verifySteps(state, chain.steps) };
     return fault || results.length === 0 ? undefined : explainTrialRestart(state, lab);

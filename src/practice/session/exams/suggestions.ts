@@ -82,6 +82,10 @@ export function suggestPractice(record: ExamRecord, { model, goalOf }: PracticeS
     .filter(({ task }) => wasAttempted(task) || task.domain !== 'troubleshooting')
     .map(({ lab }) => lab);
   const numberOf = (lab: LabOutline): number => chosen.find((one) => one.lab === lab)?.task.n ?? 0;
+  const listLostSkills = (lab: LabOutline): readonly string[] => {
+    const { lostSkills = [] } = chosen.find((one) => one.lab === lab)?.task ?? {};
+    return lostSkills.length > 0 ? lostSkills : model.skillsOf(lab);
+  };
   const listTutorials = ({ id }: LabOutline): Tutorial[] => {
     const result = model.tasks.find((one) => one.id === id && one.startedAt === record.startedAt);
     const lesson = result && findLesson(model, result);
@@ -113,7 +117,7 @@ export function suggestPractice(record: ExamRecord, { model, goalOf }: PracticeS
         cause: { kind: 'new-topic', n: numberOf(lab) },
       }),
     ),
-    ...pickOnePerLab(own, (lab) => rankBySkills(pages, model.skillsOf(lab)), most.pages).map(
+    ...pickOnePerLab(own, (lab) => rankBySkills(pages, listLostSkills(lab)), most.pages).map(
       ({ lab, found }): PracticeSuggestion => ({
         kind: 'page',
         id: found.id,
@@ -122,7 +126,7 @@ export function suggestPractice(record: ExamRecord, { model, goalOf }: PracticeS
         cause: { kind: 'related', n: numberOf(lab) },
       }),
     ),
-    ...pickOnePerLab(own, (lab) => rankBySkills(drills, model.skillsOf(lab)), most.drills).map(
+    ...pickOnePerLab(own, (lab) => rankBySkills(drills, listLostSkills(lab)), most.drills).map(
       ({ lab, found }): PracticeSuggestion => ({
         kind: 'drill',
         id: found.id,

@@ -37,6 +37,7 @@ import {
 } from './clock.ts';
 import { labForTask, sshHostsOfTask, withExamBastion } from './hosts.ts';
 import { excuseStartingState } from './mistakes.ts';
+import { describeOpenFaults } from './openFaults.ts';
 import { findWrongHostWrites } from './wrongHost.ts';
 
 /** The key under which a task's cluster and files are stored. */
@@ -230,6 +231,7 @@ export class ExamTasks {
       const graded = this.gradedTask(exam, task, this.score(exam, task, state, deadline), now);
       tasks.push({
         ...graded,
+        ...(changed && graded.points < 100 && describeOpenFaults(store, this.labOf(task), state)),
         ...(changed && { changed }),
         ...(changed && graded.points < 100 && { awaitsDiagnosis: true }),
       });

@@ -119,6 +119,13 @@ function isRevealed(lab: Incident, state: ClusterState, repair: string): boolean
   return findRevealingCommands(lab, verifyAfter(lab.solution), verifyAfter(repair)).length > 0;
 }
 
+/** Events and log lines can outlive a repair that replaces no Pod and restarts nothing. */
+function keepsEvidence(lab: Incident, state: ClusterState, repair: string): boolean {
+  const cluster = new Cluster(copyClusterState(state), false);
+  runScript(cluster, repair);
+  return findOpenFault(cluster, lab.incident) !== undefined;
+}
+
 /** Returns the problems of the other repairs of an incident with one fault. */
 function proveOtherRepairs(lab: Incident, state: ClusterState): string[] {
   const { also = [], wrong = [], temporary = [] } = lab.incident.faults[0] ?? {};
@@ -132,6 +139,7 @@ function proveOtherRepairs(lab: Incident, state: ClusterState): string[] {
     });
   return [
     ...expectPoints(also, (points) => points === 100),
+    ...also.flatMap((script) => (keepsEvidence(lab, state, script) ? `the hints stay on the fault: ${script}` : [])),
     ...expectPoints(wrong, (points) => points < passingScore),
     ...expectPoints(
       temporary,

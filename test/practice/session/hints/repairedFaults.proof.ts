@@ -1,0 +1,32 @@
+// Tests that the advice of a report is about the open faults of an incident, and about the user's own objects.
+import { expect, it } from 'vitest';
+import { readIncidentCatalog } from '#app/content/labs.ts';
+import { loadTranslations } from '#app/content/translations.ts';
+import { copyClusterState } from '#cluster/copy.ts';
+import { repairFault } from '#practice/diagnosis/incidentHints.ts';
+import { findFailureChain } from '#practice/diagnosis/why/failure.ts';
+import { describeOpenFaults } from '#practice/session/exams/openFaults.ts';
+import { describeChain } from '#practice/session/hints/chain.ts';
+import { createIncident, createIncidentWith, getFault, prepareIncident } from '../../labs/incidents/proof.ts';
+
+it('counts the lost points against the skills of the fault that is still open', () => {
+  const faults = ['apiserver-flag', 'service-target-port'].map(getFault);
+  const lab = createIncident({ level: 2, seed: 1 }, { ...readIncidentCatalog(), faults });
+  const state = copyClusterState(prepareIncident(lab).state);
+  const [repaired, open] = lab.incident.faults;
+  repairFault(state, repaired ?? expect.unreachable());
+
+  expect(describeOpenFaults({ incidents: readIncidentCatalog }, lab, state)).toEqual({
+    lostSkills: getFault(open?.id ?? '').skills,
+    untestedSkills: getFault(repaired?.id ?? '').skills,
+  });
+});
+
+it('names no object that only the test of a symptom creates', () => {
+  const lab = createIncidentWith('kube-proxy-server');
+  const chain = findFailureChain(prepareIncident(lab).state, lab, [], { isForReport: true });
+  const { way, cause } = describeChain(chain ?? expect.unreachable(), 'base', loadTranslations('en'));
+
+  expect(`${way?.text}\n${cause.text}`).toMatch(/kube-proxy/);
+  expect(`${way?.text}\n${cause.text}`).not.toMatch(/test-(server|client)/);
+});
