@@ -129,6 +129,7 @@ origin:
   error: '{step} failed: {error}'
   failed: '{step} failed.'
   namespace: It looked in namespace {found}, and not in {wanted}.
+  noNamespace: '{step} has no `-n {wanted}`, so {subject} has the result for another namespace.'
   warning: '{step} warned: {warning}'
   dryRun: '{step} was only a dry run.'
   otherHost: '{step} ran on {found}, and not on {wanted}.'

@@ -43,7 +43,7 @@ passages:
   2: persistent-volumes#overview
 hints:
   - items: [1]
-    text: Inspect `kubectl get pv __DISK__ -o yaml`. Which PVC does the volume still refer to?
+    text: Compare `kubectl get pv __DISK__ -o yaml` with the PVC. A volume binds only if its `claimRef` and its class allow it.
   - items: [1]
     text: A PersistentVolume cannot bind again while `spec.claimRef` contains the UID of the deleted PVC. Remove it with `kubectl edit pv` or a patch.
   - items: [1]

@@ -128,3 +128,7 @@ export function findOriginalFile(state: ClusterState, copy: Place): Place | unde
       (place) => place.host !== copy.host && findFile(state, place)?.at && findFile(state, place)?.text === file.text,
     );
 }
+
+/** The text need not be valid YAML. */
+export const hasKind = (text: string, kind: string): boolean =>
+  new RegExp(`^(\\{[^{]*)?kind"?: *"?${kind}\\b`, 'im').test(text);

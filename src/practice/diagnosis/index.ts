@@ -7,7 +7,14 @@ import { type CheckResult, checkStatusOf, sortFailures } from '../labs/index.ts'
 import { Attempts, isAttempt } from './blame/attempts.ts';
 import type { BlameContext } from './blame/index.ts';
 import { listStateDifferences, listUserChanges } from './compare/index.ts';
-import { describeFinding, explainLoss, observe, observeHarm, observeWrongNamespace } from './explain/observed.ts';
+import { explainMissingNamespace } from './explain/namespace.ts';
+import {
+  describeFinding,
+  explainIrreversible,
+  observe,
+  observeHarm,
+  observeWrongNamespace,
+} from './explain/observed.ts';
 import { explainOwnChanges } from './explain/ownChanges.ts';
 import { explainRepair, typeProvenRepair } from './explain/proven.ts';
 import { measureSlipGain } from './explain/slipGain.ts';
@@ -21,7 +28,7 @@ import { adviseRetry } from './repair/retry.ts';
 import { recordReference, type ScriptRun } from './scripts.ts';
 import { compareWith } from './search/comparison.ts';
 import { RepairSearch } from './search/index.ts';
-import { findLostCheck } from './search/losses.ts';
+import { findIrreversibleCheck } from './search/irreversible.ts';
 import { nameRequirement } from './text/requirements.ts';
 import { type TaskDocs, teach } from './text/teaching.ts';
 import { withInputs } from './trial.ts';
@@ -56,13 +63,14 @@ function explainFailures(
   results: Failures,
   isQuick = false,
 ): Statement | undefined {
-  const lost = findLostCheck(verifier.task, verifier.state, results);
-  if (lost) return explainLoss(context, lost, results);
+  const lost = findIrreversibleCheck(verifier.task, verifier.state, results);
+  if (lost) return explainIrreversible(context, lost, results);
 
   const unapplied = tryWithinBudget(() =>
     explainUnapplied(verifier, context.work, context.comparison.reference, isQuick),
   );
-  if (unapplied) return unapplied;
+  const direct = unapplied ?? tryWithinBudget(() => explainMissingNamespace(verifier, context));
+  if (direct) return direct;
 
   const search = new RepairSearch(verifier, context, results);
   const repair = tryWithinBudget(() => search.find());
@@ -161,7 +169,8 @@ export function diagnose(
       : (tryWithinBudget(() => explainUnapplied(verifier, work)) ??
         explainOwnChanges(verifier, work, failures, options.isQuick));
     const isComplete = !verifier.hasStoppedEarly;
-    const hasStarted = isChanged || (statement?.step ?? statement?.slip) !== undefined;
+    const hasTried = (statement?.step ?? statement?.slip ?? context?.attempts.listRelevantFailures()[0]) !== undefined;
+    const hasStarted = isChanged || hasTried;
     if (!statement || !hasStarted) return { diagnosis: undefined, hasStarted, isComplete };
 
     const { kind, key, where, what, step, isHidden = false, subjects = [], others = 0, concept, evidence } = statement;

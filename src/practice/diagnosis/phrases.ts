@@ -3,7 +3,7 @@
 import { revealInvisible } from '#lib/formats/printable.ts';
 import { mapValues } from '#lib/json.ts';
 import type { Translations } from '../i18n/index.ts';
-import { shortenText } from '../labs/checks/differences.ts';
+import { shortenAroundDifference, shortenText } from '../labs/checks/differences.ts';
 import type { SlipSentence } from '../labs/slips.ts';
 import { formatCause } from '../why/format.ts';
 import type { Diagnosis, Phrase, RepairStep } from './types.ts';
@@ -24,6 +24,13 @@ export const asCode = (text: string, maxLength = 70): string =>
       maxLength,
     ) || '""'
   }\``;
+
+/** Quotes the part of a long text in which it differs from the most similar of the right ones. */
+export function quoteDifference(text: string, others: readonly string[], maxLength = 100): string {
+  const countSame = (other: string): number => [...other, ''].findIndex((char, i) => char !== text[i]);
+  const [closest = ''] = others.toSorted((a, b) => countSame(b) - countSame(a));
+  return asCode(shortenAroundDifference(text, closest, maxLength), maxLength);
+}
 
 export function formatPhrase({ key, params, cause }: Phrase, words: Translations): string {
   const values = mapValues(params, (value) => (typeof value === 'object' ? formatPhrase(value, words) : value));

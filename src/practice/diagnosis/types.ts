@@ -128,6 +128,8 @@ export interface Diagnosis {
   needsWay?: true;
   /** Set if the task does not state the answer. The loss is then no slip. */
   gap?: KnowledgeGap | undefined;
+  /** The task's own hints about what the user has already repaired. */
+  finishedHints?: readonly string[];
   /** The points that the repair of this mistake alone gains, if they have been measured. */
   gain?: number | undefined;
   /** The points that correcting only the slips gains. It needs a solution to compare with. */

@@ -9,10 +9,10 @@ import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import { type Difference, isExtra, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
 import { objectsOf, parseObjectId } from '../compare/objects.ts';
 import { subtract } from '../compare/values.ts';
-import { baseNameOf, isScratchFile } from '../files.ts';
+import { baseNameOf, findFile, hasKind, isScratchFile } from '../files.ts';
 import type { ScriptRun, ScriptStep } from '../scripts.ts';
 import type { DiagnosedTask, Work, WorkStep } from '../types.ts';
-import { splitWords } from '../words.ts';
+import { hasValue, splitWords } from '../words.ts';
 import { toPlace } from './writers.ts';
 
 /** Whether the line itself went on to make the change for which kubectl had failed. An unknown verb has no invocation. */
@@ -109,7 +109,7 @@ function measureResemblance(a: WorkStep, b: WorkStep): number {
 
 const minResemblance = { intent: 0.7, repetition: 0.75 };
 
-const isSimilar = (a = '', b = ''): boolean => a === b || isTypo(a, b);
+export const isSimilar = (a = '', b = ''): boolean => a === b || isTypo(a, b);
 
 /** Whether `later` runs the program that failed in `step` again, on the same host, with all its arguments and more. */
 function repeatsWithMoreFlags(step: WorkStep, later: WorkStep): boolean {
@@ -148,6 +148,7 @@ export class Attempts {
         commands
           .map((command) => ({ command, resemblance: measureResemblance({ ...step, line }, command) }))
           .filter(({ resemblance }) => resemblance >= minResemblance.intent)
+          .filter(({ command }) => !this.appliesOtherManifest(step, command))
           .sort((a, b) => b.resemblance - a.resemblance)[0];
       const pipelines = listPipelines(step.line);
       const best = [step.line, ...(pipelines.length > 1 ? pipelines : [])].map(findIntent).find(Boolean);
@@ -160,6 +161,32 @@ export class Attempts {
       if (!isIneffective(step) || (intent && isIneffective(intent.command))) return false;
       return !changes.slice(i + 1).some((later) => this.isRepetition(step, later));
     });
+  }
+
+  /** All commands that apply a file look alike. One that has failed has its aim in the file, or in the file's name. */
+  private appliesOtherManifest(step: WorkStep, command: ScriptStep): boolean {
+    const wanted = listWrites(command).flatMap(({ targets }) => targets);
+    const [own] = listWrites(step).filter(({ options, status }) => status !== 0 && options.includes('filename'));
+    const files = step.effects?.filesRead ?? [];
+    if (!own || wanted.length === 0 || files.length === 0) return false;
+
+    const { state } = this.work;
+    const texts = [
+      step.line,
+      step.input ?? '',
+      ...files.map((file) => findFile(state, toPlace(state, file))?.text ?? ''),
+    ];
+    const isInText = ({ kind, name = '' }: ObjectTarget): boolean =>
+      texts.some(
+        (text) => hasKind(text, kind) || (own.targets.length === 0 && !/^kind:/m.test(text) && hasValue(text, name)),
+      );
+    const hasSameKind = wanted.some(
+      (each) => isInText(each) || own.targets.some(({ kind }) => isSimilar(kind, each.kind)),
+    );
+    const hasSameName = files.some(({ path }) =>
+      command.effects?.filesRead.some((file) => isSimilar(baseNameOf(path), baseNameOf(file.path))),
+    );
+    return !hasSameKind && !hasSameName;
   }
 
   /** A backup looks like the solution's export of an object to edit, but it has another name, and nothing reads it. */
@@ -192,6 +219,9 @@ export class Attempts {
   /** Whether a later request has written each object at which a command was aimed, other than to label it. */
   isSuperseded(step: WorkStep): boolean {
     const { steps } = this.work;
+    // An object that was to be deleted from another namespace is still in the way.
+    if (listWrites(step).some(({ verb }) => verb === 'delete') && step.findCause?.()?.namespaces) return false;
+
     const written = steps
       .slice(steps.indexOf(step) + 1)
       .filter((later) => listWrites(later).some(({ verb }) => verb !== 'label' && verb !== 'annotate'))
@@ -201,6 +231,11 @@ export class Attempts {
       targets.length > 0 &&
       targets.every(({ kind, name }) => written.some((each) => each.kind === kind && isSimilar(each.name, name)))
     );
+  }
+
+  /** Whether this is the command of the solution that a step resembles most. */
+  resembles(step: WorkStep, command: ScriptStep): boolean {
+    return this.intents.get(step)?.command === command;
   }
 
   /** Whether the user has run this command of the solution successfully, in any spelling. */

@@ -4,6 +4,7 @@ import { normalizeLines } from '../../labs/checks/file.ts';
 import { protects } from '../../labs/grade.ts';
 import { taskHosts } from '../../labs/index.ts';
 import { namesField, statesNamespace, statesPath, statesValue } from '../../labs/stated.ts';
+import { findOtherNamespace } from '../blame/failures.ts';
 import type { Origin } from '../blame/index.ts';
 import {
   type Difference,
@@ -21,7 +22,6 @@ import { listScalars, subtract, valueAt } from '../compare/values.ts';
 import { baseNameOf, directoryOf, isAnswerFile, shortenPath } from '../files.ts';
 import { hidesFault } from '../hidden.ts';
 import { type GradedState, hasFreeName, isInGivenFile } from '../inputs.ts';
-import { findOtherNamespace } from '../text/origins.ts';
 import { findReleaseChange } from '../text/states.ts';
 import { findStatedValue, judgeEdit, splitSettings } from '../text/verdicts.ts';
 import type { DiagnosedTask, KnowledgeGap } from '../types.ts';
@@ -171,7 +171,7 @@ function listUnstated(view: GradedState, origin: Origin | undefined, needed: Nee
   if (origin?.kind === 'dryRun' || origin?.kind === 'reconfigured') return undefined;
   if (origin?.kind === 'misplaced' && needed) return unlessEmpty(listUnstatedPlace(view, needed.edit, origin.actual));
 
-  const namespace = origin?.kind === 'failed' ? findOtherNamespace(origin.step, needed?.edit)?.wanted : undefined;
+  const namespace = origin?.kind === 'failed' ? findOtherNamespace(view.task, origin.step)?.wanted : undefined;
   if (namespace) return statesNamespace(view.task.lab, namespace) ? undefined : [namespace];
   // A lab with steps has no record, and so no origin.
   if (!origin || origin.kind === 'wrote' || origin.kind === 'failed')

@@ -6,17 +6,16 @@ import { listScalars } from '../compare/values.ts';
 import { findFile } from '../files.ts';
 import type { Repair } from '../search/commands.ts';
 import { addPreparation } from '../search/preparation.ts';
-import { findOtherNamespace } from '../text/origins.ts';
 import type { WorkStep } from '../types.ts';
 import type { Necessary, TypedRepair } from '../verifier.ts';
 import { hasValue } from '../words.ts';
 
-/** Such as a typo, a missing `-n`, or a syntax error in a manifest. `edit` is the command's intended change. */
-export function isNearMiss({ attempts }: BlameContext, step: WorkStep, edit: Difference | undefined): boolean {
-  if (findOtherNamespace(step, edit) || attempts.isMisspelled(step)) return true;
+/** Such as a typo, a missing `-n`, or a syntax error in a manifest. */
+export function isNearMiss({ attempts }: BlameContext, step: WorkStep): boolean {
+  const { fix, namespaces, kind = '' } = step.findCause?.() ?? {};
+  const isExplained = (fix ?? namespaces) !== undefined || ['unparsable', 'syntax', 'wrongHost'].includes(kind);
 
-  const cause = step.findCause?.();
-  return cause?.fix !== undefined || cause?.kind === 'syntax' || cause?.kind === 'wrongHost';
+  return isExplained || attempts.isMisspelled(step);
 }
 
 /** How many commands of the solution may follow the corrected one before a check passes. */

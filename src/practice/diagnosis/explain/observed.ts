@@ -8,6 +8,7 @@ import { coversObject } from '../../labs/checks/inputs.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
 import { protects } from '../../labs/grade.ts';
 import { type CheckResult, isQuickCheck } from '../../labs/index.ts';
+import { findUnparsedManifest, isAttemptAt, wouldWrite } from '../blame/failures.ts';
 import { type BlameContext, traceOrigin, traceWriter } from '../blame/index.ts';
 import { isMissing, signatureOf } from '../compare/difference.ts';
 import { isAnswerFile } from '../files.ts';
@@ -16,7 +17,7 @@ import { listReadObjects, readsSubject } from '../inputs.ts';
 import { locateSlip } from '../ownSteps.ts';
 import { phrase } from '../phrases.ts';
 import { forkCluster } from '../scripts.ts';
-import { findBreakingStep } from '../search/losses.ts';
+import { findBreakingStep } from '../search/irreversible.ts';
 import { describeFailure, describeOrigin, nameStep, narrowToWriter } from '../text/origins.ts';
 import { namePlace } from '../text/places.ts';
 import { citeRequirement, nameRequirement } from '../text/requirements.ts';
@@ -45,8 +46,18 @@ const maxFindingLength = 200;
 const sortObservations = ({ steps }: Work, all: readonly Observation[]): Observation[] =>
   steps.flatMap((step) => all.find((each) => each.step === step) ?? []).slice(0, maxObservations);
 
-const observeFailures = ({ attempts }: BlameContext): Observation[] =>
-  attempts.listRelevantFailures(true).map((step) => ({ step, what: [describeFailure(step)] }));
+/** Only the failures that would have written what the check reads. If it reads no difference itself, any may be its cause. */
+function observeFailures(context: BlameContext, results: readonly CheckResult[]): Observation[] {
+  const { task, work, attempts, comparison } = context;
+  const read = comparison.differences.filter((each) => readsSubject({ task, state: work.state, results }, each));
+  const places = read.length > 0 ? read : comparison.differences;
+  const isRelated = (step: WorkStep): boolean => places.some((edit) => wouldWrite(context, step, edit));
+
+  return attempts
+    .listRelevantFailures(true)
+    .filter(isRelated)
+    .map((step) => ({ step, what: [describeFailure(step)] }));
+}
 
 export function describeFinding({ findings: [finding] }: CheckResult): Phrase {
   const quote = (text = ''): string =>
@@ -145,10 +156,16 @@ export function observe(context: BlameContext, results: readonly [CheckResult, .
   if (harm) return harm;
 
   const [first] = results;
+  const unparsed = findUnparsedManifest(context, context.comparison.differences);
+  if (unparsed) {
+    const what = [describeFailure(unparsed)];
+    return { kind: 'probable', key: `unparsed ${unparsed.line}`, step: unparsed, where: nameStep(unparsed), what };
+  }
+
   const violation = findViolation(context, results);
   const isNamed = violation?.result === first;
   const observations = sortObservations(context.work, [
-    ...observeFailures(context),
+    ...observeFailures(context, [first]),
     ...(violation ? [{ step: violation.step, what: [describeViolation(context, violation, isNamed)] }] : []),
     ...observeChanges(context, results),
   ]);
@@ -168,20 +185,27 @@ export function observe(context: BlameContext, results: readonly [CheckResult, .
 }
 
 /** `lost` is about the past, so no repair can restore it. */
-export function explainLoss(context: BlameContext, lost: CheckSpec, results: readonly CheckResult[]): Statement {
-  const { task, work } = context;
+export function explainIrreversible(
+  context: BlameContext,
+  lost: CheckSpec,
+  results: readonly CheckResult[],
+): Statement {
+  const { task, work, attempts, comparison } = context;
   const step = findBreakingStep(task, work, lost);
-  const earlier = observeFailures(context)
-    .filter((each) => !step || work.steps.indexOf(each.step) < work.steps.indexOf(step))
+  // A failed attempt at the task may be why the user took the harmful step.
+  const earlier = attempts
+    .listRelevantFailures(true)
+    .filter((each) => !step || work.steps.indexOf(each) < work.steps.indexOf(step))
+    .filter((each) => comparison.reference.steps.some((command) => isAttemptAt(context, each, command)))
     .slice(0, 1);
   return {
     kind: 'irreversible',
     isPermanent: true,
     key: `lost ${lost.id}`,
-    step: earlier[0]?.step ?? step,
+    step: earlier[0] ?? step,
     where: nameRequirement(context.task, results.find(({ id }) => id === lost.id) ?? lost),
     what: [
-      ...earlier.flatMap(({ what }) => what),
+      ...earlier.map(describeFailure),
       ...results
         .filter(({ id }) => id === lost.id)
         .flatMap((result) => [

@@ -3,6 +3,7 @@
 import { groupBy } from '#lib/groupBy.ts';
 import { isCrossed } from '../../labs/index.ts';
 import { listWrites } from '../blame/attempts.ts';
+import { findUnparsedManifest, isAttemptAt, wouldWrite } from '../blame/failures.ts';
 import {
   type BlameContext,
   isMistake,
@@ -257,7 +258,7 @@ function correctNearMiss(
   traced: readonly TracedEdit[],
   step: WorkStep,
 ): TypedRepair | undefined {
-  if (!isNearMiss(context, step, traced[0]?.edit)) return undefined;
+  if (!isNearMiss(context, step)) return undefined;
 
   // kubectl records no target for a manifest that it cannot parse.
   const alone = {
@@ -270,20 +271,60 @@ function correctNearMiss(
   return typeCorrection(context, repair, { step, blamed }, (part) => typeProvenRepair(verifier, context, part, traced));
 }
 
-export function explainRepair(verifier: Verifier, context: BlameContext, repair: Repair): Statement {
-  const traced = traceEdits(verifier, context, repair);
-  const [first] = traced;
-  const nearest = traceCommands(context, repair, first?.origin) ?? first?.origin ?? untouched();
-  const isSilent = nearest.kind === 'ineffective' && describeOrigin(verifier, nearest, first?.edit).length === 0;
-  const linked = isSilent ? untouched() : traceEarlierFailure(context, nearest, first?.edit);
-  const isWrong = isMistake(linked);
+/** What a diagnosis is about. */
+interface Lead {
+  /** The first is the one to describe. */
+  traced: readonly TracedEdit[];
+  /** What the repair corrects. */
+  linked: Origin;
+  /** The first edit says nothing about the failed command, so only that is described. */
+  isFailureAlone: boolean;
+}
 
-  // A failure that is not linked to the repair is worth knowing, but it is not called the mistake.
-  const { steps } = context.work;
-  const later = linked.step ? steps.slice(steps.indexOf(linked.step) + 1) : steps;
-  const failures = context.attempts.listRelevantFailures().filter((step) => later.includes(step));
-  const origin =
-    (['untouched', 'ineffective'].includes(linked.kind) && traceAttempts(context.work, failures)) || linked;
+function chooseLead(verifier: Verifier, context: BlameContext, repair: Repair): Lead {
+  const all = traceEdits(verifier, context, repair);
+  const [first] = all;
+  const unparsed = findUnparsedManifest(
+    context,
+    all.map(({ edit }) => edit),
+  );
+  const nearest =
+    (unparsed && traceAttempts(context.work, [unparsed])) ??
+    traceCommands(context, repair, first?.origin) ??
+    first?.origin ??
+    untouched();
+  const isSilent = nearest.kind === 'ineffective' && describeOrigin(verifier, nearest, first?.edit).length === 0;
+  const linked = isSilent ? untouched() : unparsed ? nearest : traceEarlierFailure(context, nearest, first?.edit);
+  if (linked.kind !== 'failed' || !first || (linked === first.origin && !unparsed))
+    return { traced: all, linked, isFailureAlone: false };
+
+  const own = all.filter(({ edit }) => wouldWrite(context, linked.step, edit));
+  const traced = [...own.map((each) => ({ ...each, origin: linked })), ...subtract(all, own)];
+  return { traced, linked, isFailureAlone: unparsed !== undefined || own.length === 0 };
+}
+
+/** A later failure that is not linked to the repair is worth knowing, but it is not called the mistake. */
+function traceLaterFailure(context: BlameContext, { commands }: Repair, { traced, linked }: Lead): Origin | undefined {
+  if (!['untouched', 'ineffective'].includes(linked.kind)) return undefined;
+
+  const { work, attempts } = context;
+  const [first] = traced;
+  const later = linked.step ? work.steps.slice(work.steps.indexOf(linked.step) + 1) : work.steps;
+  const isRelated = (step: WorkStep): boolean =>
+    first ? wouldWrite(context, step, first.edit) : commands.some((command) => isAttemptAt(context, step, command));
+
+  return traceAttempts(
+    work,
+    attempts.listRelevantFailures().filter((step) => later.includes(step) && isRelated(step)),
+  );
+}
+
+export function explainRepair(verifier: Verifier, context: BlameContext, repair: Repair): Statement {
+  const lead = chooseLead(verifier, context, repair);
+  const { traced, linked, isFailureAlone } = lead;
+  const [first] = traced;
+  const isWrong = isMistake(linked);
+  const origin = traceLaterFailure(context, repair, lead) ?? linked;
   const lacksOnlyAnswers =
     !isWrong &&
     repair.commands.length === 0 &&
@@ -295,8 +336,10 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   const crossed = verifier.results.filter(isCrossed);
   const requirement = crossed.find(({ id }) => id === first?.necessary.check.id) ?? crossed[0] ?? { title: '' };
   const next: Phrase = { ...citeRequirement(context.task, 'next', requirement), role: 'heading' };
-  const unstated = findUnstatedAnswer(verifier, linked, first, context.comparison.differences);
-  const slip = unstated ? undefined : findSlip(verifier, context.work, linked, first);
+  // What else the user has to know about a manifest matters only once it can be parsed.
+  const isUnparsed = isFailureAlone && linked.step?.findCause?.()?.kind === 'unparsable';
+  const unstated = isUnparsed ? undefined : findUnstatedAnswer(verifier, linked, first, context.comparison.differences);
+  const slip = unstated || isUnparsed ? undefined : findSlip(verifier, context.work, linked, first);
   const statement: Statement = {
     kind: isWrong ? 'mistake' : 'unfinished',
     key: `${first ? signatureOf(first.edit) : repair.proof.lines.join()} ${isWrong}`,
@@ -328,6 +371,12 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
     };
   };
   if (!first) return { ...statement, ...measure() };
+  if (isFailureAlone) {
+    const { typeCorrection: correct, typeRepair: repairAll, ...facts } = statement;
+    // The way to an item is of no help with the syntax of its file.
+    const typing = isUnparsed ? { typeRepair: () => correct?.() ?? repairAll?.() } : statement;
+    return { ...facts, ...typing, what: describeOrigin(verifier, origin, undefined), ...measure() };
+  }
 
   const { edit } = first;
   const concept = verifier.budget.isSpent

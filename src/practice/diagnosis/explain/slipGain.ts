@@ -3,6 +3,7 @@ import type { ClusterState } from '#cluster/index.ts';
 import { scoreFindings } from '../../labs/grade.ts';
 import type { CheckResult } from '../../labs/index.ts';
 import { hasError, isPlainDryRun } from '../blame/attempts.ts';
+import { findOtherNamespace } from '../blame/failures.ts';
 import type { BlameContext } from '../blame/index.ts';
 import { isMisplaced } from '../blame/misplaced.ts';
 import { findOwnValue, hasTyped } from '../blame/writers.ts';
@@ -22,7 +23,6 @@ import { omitDefaults } from '../repair/defaults.ts';
 import { forkCluster, openShell } from '../scripts.ts';
 import { compareWith } from '../search/comparison.ts';
 import { listReaders } from '../search/restarts.ts';
-import { findOtherNamespace } from '../text/origins.ts';
 import { applyEdits, listFailures } from '../trial.ts';
 import type { WorkStep } from '../types.ts';
 import { asWholeValue } from '../words.ts';
@@ -66,9 +66,9 @@ function listMoves({ task, work, comparison }: BlameContext, results: readonly C
 }
 
 /** Returns the lines that run a step as it was meant. Another failure may have followed from a slip, so it is only repeated. */
-function listRepetition({ comparison }: BlameContext, step: WorkStep): string[] {
+function listRepetition({ task }: BlameContext, step: WorkStep): string[] {
   const line = step.line.replace(/ --dry-run(=\w+)?/g, '');
-  const [namespaces] = comparison.differences.flatMap((edit) => findOtherNamespace(step, edit) ?? []);
+  const namespaces = findOtherNamespace(task, step);
   const hasWritten = step.effects?.writes.some(({ outcome }) => outcome === 'accepted');
   if (!namespaces) return isPlainDryRun(step) ? [line] : hasError(step) && !hasWritten ? [step.line] : [];
 

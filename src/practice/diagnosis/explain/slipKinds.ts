@@ -2,6 +2,7 @@
 
 import { type SlipKind, type SlipSentence, slipSentence } from '../../labs/slips.ts';
 import { hasError } from '../blame/attempts.ts';
+import { findOtherNamespace } from '../blame/failures.ts';
 import type { Origin } from '../blame/index.ts';
 import { findOwnValue, hasTyped } from '../blame/writers.ts';
 import { type Difference, isMissing, isPart, isSameSubject } from '../compare/difference.ts';
@@ -10,7 +11,7 @@ import { isAnswerFile, isEnablement } from '../files.ts';
 import type { GradedState } from '../inputs.ts';
 import { locateSlip } from '../ownSteps.ts';
 import { toSlipSentence } from '../phrases.ts';
-import { findOtherNamespace, quoteMessage } from '../text/origins.ts';
+import { quoteMessage } from '../text/origins.ts';
 import { nameSubject } from '../text/places.ts';
 import { describeVerdict, judgeEdit } from '../text/verdicts.ts';
 import type { DiagnosedSlip, Work, WorkStep } from '../types.ts';
@@ -53,8 +54,8 @@ export function describeMisplacement(view: GradedState, edit: Difference, actual
 }
 
 /** A user who has tried again has noticed the error. */
-function classifyFailure({ steps }: Work, step: WorkStep, edit: Difference | undefined): SlipFacts | undefined {
-  const namespaces = findOtherNamespace(step, edit);
+function classifyFailure({ task }: GradedState, { steps }: Work, step: WorkStep): SlipFacts | undefined {
+  const namespaces = findOtherNamespace(task, step);
   const error = step.effects?.error;
   if (namespaces) return { kind: 'namespace', step, sentence: slipSentence('notFound', namespaces) };
   const programOf = ({ effects }: WorkStep): string | undefined => effects?.error?.program?.argv.slice(0, 2).join(' ');
@@ -99,7 +100,7 @@ function classify(view: GradedState, work: Work, origin: Origin, needed?: Needed
     case 'wrote':
       return needed && classifyValue(view, origin, needed);
     case 'failed':
-      return classifyFailure(work, origin.step, needed?.edit);
+      return classifyFailure(view, work, origin.step);
     case 'dryRun':
       return { kind: 'unapplied', step: origin.step, sentence: slipSentence('dryRun') };
     case 'reconfigured': {

@@ -7,7 +7,7 @@ import { findLastChange, toPlace } from '../blame/writers.ts';
 import type { Difference, PartDifference, Place } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { applyValues, valueAt } from '../compare/values.ts';
-import { findFile, parseDocuments } from '../files.ts';
+import { findFile, hasKind, parseDocuments } from '../files.ts';
 import type { Work } from '../types.ts';
 import { hasValue } from '../words.ts';
 import { omitDefaults } from './defaults.ts';
@@ -17,8 +17,7 @@ import { formatManifest } from './objectSteps.ts';
 /** A rejected manifest may not be valid YAML, so only its text can show which document defines an object. */
 function findDocument(text: string, { subject }: Place): string | undefined {
   const { kind, name } = parseObjectId(subject);
-  const header = new RegExp(`^(\\{[^{]*)?kind"?: *"?${kind}\\b`, 'im');
-  const documents = text.split(/^---.*\n/m).filter((each) => header.test(each) && hasValue(each, name));
+  const documents = text.split(/^---.*\n/m).filter((each) => hasKind(each, kind) && hasValue(each, name));
   return documents.length === 1 ? documents[0] : undefined;
 }
 

@@ -4,7 +4,7 @@ import { isRestart } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { isShellSetup, isWait } from '../lines.ts';
 import type { ScriptRun, ScriptStep } from '../scripts.ts';
-import type { DiagnosedTask } from '../types.ts';
+import type { DiagnosedTask, WorkStep } from '../types.ts';
 import { splitWords } from '../words.ts';
 
 function changesTask(task: DiagnosedTask, { line, loadBefore, after, effects }: ScriptStep): boolean {
@@ -25,7 +25,7 @@ export function listActions(task: DiagnosedTask, script: ScriptRun): ScriptStep[
   return steps;
 }
 
-function prepares({ line, effects }: ScriptStep, later: readonly ScriptStep[]): boolean {
+export function prepares({ line, effects }: WorkStep, later: readonly WorkStep[]): boolean {
   const variable = /^(\w+)=/.exec(line)?.[1];
   if (variable) return later.some((step) => step.line.includes('$') && splitWords(step.line).includes(variable));
   const read = later.flatMap((step) => step.effects?.filesRead.map(({ path }) => path) ?? []);

@@ -9,7 +9,7 @@ import type { Difference } from '../compare/difference.ts';
 import { applyLines, compareLines, type Hunk, subtract, valueAt } from '../compare/values.ts';
 import { baseNameOf, isAnswerFile, isFileCheck, isKubeconfig, maxComparedLength, parseDocuments } from '../files.ts';
 import type { GradedState } from '../inputs.ts';
-import { asCode, phrase } from '../phrases.ts';
+import { phrase, quoteDifference } from '../phrases.ts';
 import { forkCluster } from '../scripts.ts';
 import type { Phrase } from '../types.ts';
 
@@ -28,7 +28,7 @@ export function describeAnswer(text: string, expected: string, subject: Phrase):
   const reference = normalizeLines(expected);
   const extra = subtract(mine, reference);
   const missing = subtract(reference, mine);
-  const params = { subject, line: asCode(extra[0] ?? '') };
+  const params = { subject, line: quoteDifference(extra[0] ?? '', missing, 70) };
   if (mine.length === 0) return phrase('answer.empty', params);
   if (findOwnCredentialLine(text, expected)) return phrase('state.credentials', params, 'value');
   if (isPem(text) && extra.length > 1) return phrase('answer.otherPem', params);

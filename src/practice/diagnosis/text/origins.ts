@@ -9,6 +9,7 @@ import { deepEqual } from '#lib/json.ts';
 import { listPipelines } from '#linux/shell/syntaxTree.ts';
 import { shortenText } from '../../labs/checks/differences.ts';
 import { canMake, findOnlyHost } from '../blame/attempts.ts';
+import { findOtherNamespace } from '../blame/failures.ts';
 import type { Origin } from '../blame/index.ts';
 import { findOwnValue, hasTyped, isTarget } from '../blame/writers.ts';
 import { type Difference, isExtra, isMissing, isPart, isSameSubject, keyOf, pathOf } from '../compare/difference.ts';
@@ -201,18 +202,6 @@ function describeMisplaced(view: GradedState, step: WorkStep, actual: Difference
   return phrase('origin.setInstead', { actual: place, action: nameAction(step, findOwnValue(actual)) });
 }
 
-/** The error for a missing object does not say in which namespace kubectl has looked. */
-export function findOtherNamespace(
-  { effects }: WorkStep,
-  edit?: Difference,
-): { found: string; wanted: string } | undefined {
-  const { name, namespace: wanted } = parseObjectId(edit?.host ? '' : (edit?.subject ?? ''));
-  const failed = effects?.kubectl.find(({ status }) => status !== 0);
-  const found = failed?.targets.find((target) => target.name === name)?.namespace;
-  const isElsewhere = wanted && found && found !== wanted && effects?.error?.text.includes(`"${name}" not found`);
-  return isElsewhere ? { found: printable(found), wanted } : undefined;
-}
-
 const hasDryRunFlag = ({ argv }: ProgramRun): boolean => argv.some((word) => word.startsWith('--dry-run'));
 
 function describeOtherHost(step: WorkStep, edit: Difference | undefined): Phrase[] {
@@ -240,7 +229,7 @@ export function describeOrigin(
     case 'misplaced':
       return edit ? [describeMisplaced(view, narrowToEdit(origin.step, origin.actual), origin.actual, edit)] : [];
     case 'failed': {
-      const namespaces = findOtherNamespace(origin.step, edit);
+      const namespaces = findOtherNamespace(view.task, origin.step);
       return [describeFailure(origin.step), ...(namespaces ? [phrase('origin.namespace', namespaces)] : [])];
     }
     case 'dryRun':

@@ -20,7 +20,7 @@ import { findOwnedObject, objectsOf, parseObjectId } from '../compare/objects.ts
 import { applyLines, compareValues, listScalars, subtract, valueAt } from '../compare/values.ts';
 import { baseNameOf, findFile, findHost, isAnswerFile, isEnablement } from '../files.ts';
 import { type GradedState, isRequired, mayName } from '../inputs.ts';
-import { asCode, phrase } from '../phrases.ts';
+import { asCode, phrase, quoteDifference } from '../phrases.ts';
 import type { Phrase } from '../types.ts';
 import { describeAnswer } from './answers.ts';
 import { formatPath, labelOf, namePlace, nameSubject } from './places.ts';
@@ -41,6 +41,14 @@ export function formatValue(value: unknown): string {
 
 const quoteValue = (value: unknown): string => asCode(formatValue(value), maxValueLength);
 
+/** A long entry that does not belong in its list has no part that differs, so it is only named. */
+function quoteEntry(mine: unknown, reference: unknown): string {
+  const text = formatValue(mine);
+  const name = valueAt(mine, ['name']);
+  const isOnlyNamed = reference === undefined && text.length > maxValueLength && typeof name === 'string';
+  return isOnlyNamed ? asCode(`{name: ${name}, ...}`) : quoteDifference(text, [formatValue(reference)]);
+}
+
 function describeList(
   view: GradedState,
   mine: unknown[],
@@ -54,7 +62,7 @@ function describeList(
   if (extra.length + missing.length === 0 && mine.length === reference.length) return phrase('state.order', params);
   if (mine.every(isObject) && extra.length === 2 && missing.length === 1) return phrase('state.split', params);
 
-  const quoted = extra.slice(0, 4).map((each) => asCode(each, maxValueLength));
+  const quoted = extra.slice(0, 4).map((each) => quoteDifference(each, missing));
   if (extra.length > 0 && extra.length < mine.length)
     return phrase('state.entry', { ...params, value: quoted.join(', ') }, 'value');
   if (extra.length > 0) return undefined;
@@ -85,7 +93,7 @@ function describeValue(
     field: asCode(formatPath(document, typeof key === 'number' ? parent : path) || 'spec', 120),
   };
   if (typeof key === 'number') {
-    if (mine !== undefined) return phrase('state.entry', { ...params, value: quoteValue(mine) }, 'value');
+    if (mine !== undefined) return phrase('state.entry', { ...params, value: quoteEntry(mine, reference) }, 'value');
     const list = [valueAt(document, parent)].flat();
     return describeList(view, list, [...list, reference], params) ?? phrase('state.noEntry', params);
   }
@@ -94,7 +102,10 @@ function describeValue(
   if (list) return list;
 
   const section = formatPath(document, parent);
-  const code = asCode(mine === undefined ? key : `${key}: ${formatValue(mine)}`, maxValueLength);
+  const code =
+    mine === undefined
+      ? asCode(key, maxValueLength)
+      : quoteDifference(`${key}: ${formatValue(mine)}`, [`${key}: ${formatValue(reference)}`]);
   const setting = section ? phrase('subject.setting', { code, section: asCode(section, 120) }) : code;
   return mine === undefined
     ? phrase('state.noField', { subject, setting })
@@ -140,7 +151,13 @@ function describeField(view: GradedState, difference: FieldDifference): Phrase {
   if (!wasGiven || typeof mine === 'object' || typeof path.at(-1) === 'number')
     return describeValue(view, document, { ...difference, mine }, subject);
 
-  const params = { place: namePlace(view, difference), old: quoteValue(reference), value: quoteValue(mine) };
+  const old = formatValue(reference);
+  const value = formatValue(mine);
+  const params = {
+    place: namePlace(view, difference),
+    old: quoteDifference(old, [value]),
+    value: quoteDifference(value, [old]),
+  };
   return phrase(mine === undefined ? 'state.removed' : 'state.changed', params, 'change');
 }
 
@@ -163,7 +180,7 @@ function describeLines(view: GradedState, difference: LinesDifference): Phrase {
   if (line !== undefined && others.length > 0 && ![line, ...others].every(isShifted)) {
     if (others.length >= maxQuotedLines || isRewritten(view, difference))
       return phrase('state.newContent', { subject });
-    const lines = [line, ...others].map((each) => asCode(each, maxValueLength)).join(', ');
+    const lines = [line, ...others].map((each) => quoteDifference(each, reference)).join(', ');
     return phrase('state.lines', { subject, lines }, 'value');
   }
 
@@ -176,7 +193,7 @@ function describeLines(view: GradedState, difference: LinesDifference): Phrase {
   const text =
     (/\.ya?ml$/.test(difference.subject) && !line.includes('--') && findFile(view.state, difference)?.text) || '';
   const section = text && /^@@ (?:spec\.)?(.+)/.exec(diffEdit(text, applyLines(text, [difference]))[0] ?? '')?.[1];
-  const code = asCode(line, maxValueLength);
+  const code = quoteDifference(line, reference);
   const params = { subject, line: section ? phrase('subject.setting', { code, section: asCode(section, 120) }) : code };
   return isShifted(line) ? phrase('state.indentation', params) : phrase('state.line', params, 'value');
 }

@@ -4,7 +4,8 @@ import type { CheckResult, DocsPage, Lab } from '../../labs/index.ts';
 import { type DocsPassage, findPassage, findPassageWith } from '../../labs/pages/passages.ts';
 import { hasError } from '../blame/attempts.ts';
 import { listScriptWriters } from '../blame/writers.ts';
-import { type Difference, pathOf } from '../compare/difference.ts';
+import { type Difference, isSameSection, pathOf } from '../compare/difference.ts';
+import { listUserChanges } from '../compare/index.ts';
 import { subtract } from '../compare/values.ts';
 import type { UnstatedAnswer } from '../explain/gaps.ts';
 import type { Statement } from '../explain/statement.ts';
@@ -132,10 +133,11 @@ function describeGap(
   check: CheckResult,
   { values }: UnstatedAnswer,
   terms: readonly string[],
+  finished: readonly string[],
 ): Omit<KnowledgeGap, 'passage'> {
   const hasNoAnswer = (text: string): boolean => !values.some((value) => hasValue(text, value));
   const reasons = check.why ? [check.why] : [];
-  const hints = subtract(listHintsFor(lab, check), reasons);
+  const hints = subtract(listHintsFor(lab, check), [...reasons, ...finished]);
   const texts = [...reasons, ...hints];
 
   // The reason for a constraint applies to whatever violates it.
@@ -151,18 +153,39 @@ function describeGap(
   return { rule, details: subtract(texts, rule).filter(isRelevant) };
 }
 
-export function teach(context: TeachingContext, statement: Statement): Pick<Diagnosis, 'gap'> {
+/** Returns the task's hints that are about a given field which the user has repaired, and about no field that remains. */
+function listFinishedHints({ task, state, comparison }: TeachingContext): string[] {
+  if (!comparison) return [];
+
+  const { differences } = comparison;
+  const open = differences.flatMap(listNames);
+  // A change of the user's undoes itself, so its `reference` is the value at the start.
+  const repaired = listUserChanges(task, state)
+    .filter((change) => change.type === 'field' && change.reference !== undefined)
+    .filter((change) => !differences.some((each) => isSameSection(each, change)))
+    .flatMap((change) => listNames(change).slice(0, 1));
+
+  const isAbout = (text: string, terms: readonly string[]): boolean => terms.some((term) => namesTerm(text, term));
+  return task.lab.hints.filter(
+    (text) => isAbout(text.match(/`[^`]+`/g)?.join(' ') ?? '', repaired) && !isAbout(text, open),
+  );
+}
+
+export function teach(context: TeachingContext, statement: Statement): Pick<Diagnosis, 'gap' | 'finishedHints'> {
   const { task, results } = context;
   const { unstated } = statement;
   const check = results.find(({ id }) => id === unstated?.check) ?? results[0];
-  if (!unstated || !check) return {};
+  const finished = listFinishedHints(context);
+  const ofHints = finished.length > 0 ? { finishedHints: finished } : {};
+  if (!unstated || !check) return ofHints;
 
   const { edit, mayBeOmission } = unstated;
   const fields = edit && !isAnswerFile(task, edit) ? listNames(edit) : [];
   const passage = findGapPassage(context, check, statement, fields);
   return {
+    ...ofHints,
     gap: {
-      ...describeGap(task.lab, check, unstated, fields),
+      ...describeGap(task.lab, check, unstated, fields, finished),
       passage,
       check: check.id,
       ...(mayBeOmission && { mayBeOmission }),

@@ -17,6 +17,19 @@ const maxValueLength = 100;
 export const shortenText = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length - 3).replace(/[\ud800-\udbff]$/, '')}...` : text;
 
+/** Shortens a text so that the place at which it first differs from `other` stays visible. */
+export function shortenAroundDifference(text: string, other: string, length: number): string {
+  let same = 0;
+  while (same < text.length && text[same] === other[same]) same++;
+  if (text.length <= length || same < length / 2 || (same === other.length && same === text.length))
+    return shortenText(text, length);
+
+  const head = text.slice(0, Math.floor(length / 5)).replace(/[\ud800-\udbff]$/, '');
+  const start = Math.min(same - head.length, text.length - length + head.length + 3);
+  const rest = text.slice(start).replace(/^[\udc00-\udfff]/, '');
+  return shortenText(`${head}...${rest}`, length);
+}
+
 /** Extends a path as JSONPath does: `spec.replicas`, `containers[0]`, `labels["app.kubernetes.io/name"]`. */
 export function appendPath(path: string, key: string | number): string {
   if (typeof key === 'number') return `${path}[${key}]`;
@@ -90,7 +103,7 @@ function describeLineChange(number: number, old: string | undefined, current: st
   if (old === undefined) return `line ${number} was added: ${quoteLine(current?.trim() ?? '')}`;
   if (current === undefined) return `line ${number} was removed: ${quoteLine(old.trim())}`;
   const [was, now] = old.trim() === current.trim() ? [old, current] : [old.trim(), current.trim()];
-  return `line ${number} was ${quoteLine(was)}, now ${quoteLine(now)}`;
+  return `line ${number} was "${shortenAroundDifference(was, now, maxValueLength)}", now "${shortenAroundDifference(now, was, maxValueLength)}"`;
 }
 
 function listLineChanges(old: string, current: string): string[] {
@@ -125,7 +138,10 @@ function describeDifference({ path, old, current }: FieldDifference): string {
   if (old === undefined) return `${path} was added: ${formatFieldValue(current)}`;
   if (current === undefined) return `${path} was removed: ${formatFieldValue(old)}`;
   if (isMultiline(old) && typeof current === 'string') return `in ${path}, ${describeTextChange(old, current)}`;
-  return `${path} was ${formatFieldValue(old)}, now ${formatFieldValue(current)}`;
+
+  const was = formatFlowValue(old);
+  const now = formatFlowValue(current);
+  return `${path} was ${shortenAroundDifference(was, now, maxValueLength)}, now ${shortenAroundDifference(now, was, maxValueLength)}`;
 }
 
 export const describeDifferences = (differences: readonly FieldDifference[]): string =>

@@ -54,7 +54,9 @@ function listWay(context: HintContext, diagnosis: Diagnosis, own: Hint[], ofChai
 export function followOwnWork(context: HintContext, diagnosis: Diagnosis): HintSteps {
   const { lab, words } = context;
   const { key, repair, gap, slip, needsWay } = diagnosis;
-  const own = needsOwnHints(lab, diagnosis) ? listOwnHints(context) : [];
+  // A user who has to go back will do the task again, and must not have read its answer by then.
+  const goesBack = repair.some(({ retry }) => retry !== undefined);
+  const own = needsOwnHints(lab, diagnosis) ? listOwnHints(context).slice(0, goesBack ? 1 : undefined) : [];
   const chain = needsChain(diagnosis) ? findChainHints(context) : undefined;
   const way = listWay(context, diagnosis, own, chain?.way);
 

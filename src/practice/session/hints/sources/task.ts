@@ -10,7 +10,11 @@ export const listWrittenHints = ({ hints, hintChecks }: Lab): Hint[] =>
   hints.map((text, i) => ({ text, checks: hintChecks?.[i] ?? [], ids: [`lab ${fnv32(text)}`] }));
 
 /** Returns the task's own hints that still apply. */
-export function listOwnHints({ lab, results }: Pick<TaskContext, 'lab' | 'results'>): Hint[] {
+export function listOwnHints({
+  lab,
+  results,
+  diagnosis,
+}: Pick<TaskContext, 'lab' | 'results'> & Partial<Pick<HintContext, 'diagnosis'>>): Hint[] {
   const isOpen = (checks: readonly string[] = []): boolean => {
     const own = checks.length > 0 ? results.filter(({ id }) => checks.includes(id)) : results;
     // Such a hint describes a fault, which may be repaired once any of its checks passes.
@@ -18,7 +22,9 @@ export function listOwnHints({ lab, results }: Pick<TaskContext, 'lab' | 'result
     return checks.length === 0 || own.some((result) => checkStatusOf(result) === 'failed');
   };
 
-  return listWrittenHints(lab).filter(({ checks }) => isOpen(checks));
+  return listWrittenHints(lab).filter(
+    ({ checks, text }) => isOpen(checks) && !diagnosis?.finishedHints?.includes(text),
+  );
 }
 
 export const findFirstFailure = ({ results }: TaskContext): CheckResult | undefined =>

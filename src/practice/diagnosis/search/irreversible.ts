@@ -12,7 +12,7 @@ import { waits } from '../verifier.ts';
 const forbidsRecreation = ({ findings }: CheckResult): boolean => findings.some(({ slip }) => slip === 'anew');
 
 /** Returns the part of a failed check that is about the past: a condition for all times, or the identity of an object. */
-export function findLostCheck(
+export function findIrreversibleCheck(
   task: DiagnosedTask,
   state: ClusterState,
   results: readonly CheckResult[],
