@@ -351,6 +351,7 @@ result:
     firstUnaided: 'Your first solved lab, without hints'
     wonBack: You can now do this without help
     repaired: Repaired. The exam's score stays
+    repairedTest: Repaired. The test's score stays
     unaided: 'Without hints'
   failedMark: '! failed'
   dayOver: 'Nothing else is planned for today'
@@ -374,16 +375,12 @@ slips:
   ordinals: second third fourth fifth sixth seventh eighth ninth tenth
   recurring: '{slip}, for the {ordinal} time'
   frequent: '{slip}, {count} times recently'
-  repaired: 'You repaired: {mistake}'
-  past:
-    had: '{subject} had {value}'
-    lacked: '{subject} lacked {value}'
-    asked: '{past}, but the task asked for {wanted}'
   cleared: 'No longer among your slips: {slips}.'
   # Results are saved with these keys and their placeholders.
   sentences:
     namespace: '{subject} was in namespace {found}, but it belongs in {expected}.'
     notFound: The command looked in namespace {found}, and not in {wanted}.
+    noNamespace: The command had no `-n {wanted}`.
     instead: Your change went to {found} instead of {expected}.
     otherTask: Your change to {target} went to {host}, which belongs to task {task}.
     used: You used {found} instead of {expected}.

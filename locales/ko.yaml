@@ -316,6 +316,7 @@ result:
     firstUnaided: '처음으로 해결한 랩, 힌트 없이 성공'
     wonBack: 이제 도움 없이 풀 수 있습니다
     repaired: 만회 완료. 시험 점수는 그대로
+    repairedTest: 만회 완료. 테스트 점수는 그대로
     unaided: '힌트 없이 해결'
   failedMark: '! 실패한 명령'
   dayOver: '오늘 계획된 다른 항목이 없습니다'
@@ -336,15 +337,11 @@ slips:
   ordinals: 두 세 네 다섯 여섯 일곱 여덟 아홉 열
   recurring: '{slip}, {ordinal} 번째'
   frequent: '{slip}, 최근 {count}회'
-  repaired: '고친 실수: {mistake}'
-  past:
-    had: '{subject}에 {value}이(가) 있었습니다'
-    lacked: '{subject}에 {value}이(가) 없었습니다'
-    asked: '{past}. 문제에서 요구한 값은 {wanted}입니다'
   cleared: '더 이상 반복하지 않는 실수: {slips}.'
   sentences:
     namespace: '{subject}의 네임스페이스는 {expected}이어야 하지만 {found}였습니다.'
     notFound: '{wanted} 대신 {found} 네임스페이스를 조회했습니다.'
+    noNamespace: '명령에 `-n {wanted}` 플래그가 없었습니다.'
     instead: '변경 사항이 {expected} 대신 {found}에 적용되었습니다.'
     otherTask: '{target} 변경을 {task}번 문제의 호스트인 {host}에서 했습니다.'
     used: '{expected} 대신 {found} 값을 사용했습니다.'

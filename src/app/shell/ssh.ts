@@ -6,6 +6,7 @@ import { restrictEscapes } from '#lib/formats/terminalOutput.ts';
 import { HostFiles, type ShellFileSystem } from '#linux/shell/index.ts';
 import { getUserAccount, parseSshArguments } from '#node/commands/index.ts';
 import { newTerminal, Session, type TerminalState } from '#practice/session/index.ts';
+import { findRepairHost } from '#practice/terminal/login.ts';
 import type { LabLease } from '../cluster/index.ts';
 import { formatConnectQuestion } from '../cluster/runningCommands.ts';
 import { openUserLab } from '../run/kubectl.ts';
@@ -105,7 +106,11 @@ async function run(
 
 /** Runs a remote command, or the script on standard input. */
 export async function ssh(received: readonly string[], lease: LabLease, cli: CommandLineInterface): Promise<number> {
-  const args = restoreGitBashPaths(received, 0);
+  const repaired =
+    received.length === 0
+      ? createDiskSessionStore(undefined, lease).withCluster(({ state }) => findRepairHost(state))
+      : undefined;
+  const args = repaired ? [repaired.name] : restoreGitBashPaths(received, 0);
   const { name, command } = parseSshArguments(args);
   if (!openExamTaskOf(name, lease)) return 1;
   const base = new FollowingShell(lease, createBaseState(), cli);

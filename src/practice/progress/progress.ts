@@ -4,7 +4,7 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { SealedAnswer } from '../families/finalChecks/cases.ts';
 import type { PlaceholderValues } from '../labs/lab.ts';
 import type { SavedOutline } from '../labs/outline.ts';
-import { mergeSlips, type SavedSlip, type SlipSentence } from '../labs/slips.ts';
+import { mergeSlips, type SavedSlip } from '../labs/slips.ts';
 import type { LabSnapshot } from '../labs/snapshot.ts';
 import type { LabAttempt, SavedResult } from './attempt.ts';
 import type { ExamRecord } from './examRecord.ts';
@@ -139,11 +139,10 @@ export interface Opened {
   solvedAt?: Instant;
   /** The milliseconds before `solvedAt` in which the user was away. */
   away?: number;
-  /** The time that was used in the test which this practice continues. */
+  /** The time that was used in the test which this practice continues. In a retry, the timer starts again, so it is 0. */
   testTime?: number;
-  /** The slips that were proved so far, and the latest mistake of any kind that a diagnosis has named. */
+  /** The slips that were proved so far. */
   slips?: readonly SavedSlip[];
-  mistake?: SlipSentence;
   /** The snapshot that `unchanged` checks compare with. */
   before: LabSnapshot;
   terminal?: SavedTerminalState;

@@ -6,7 +6,7 @@ import type { CommandEffects } from '#lib/effects.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { DiagnosisResult } from '../diagnosis/types.ts';
 import type { Finding, Lab, LabSnapshot, PlaceholderValues } from '../labs/index.ts';
-import type { SavedSlip, SlipSentence } from '../labs/slips.ts';
+import type { SavedSlip } from '../labs/slips.ts';
 import type { SavedShell } from '../terminal/index.ts';
 import type { Cause, Step } from '../why/types.ts';
 
@@ -146,8 +146,6 @@ export interface SavedDiagnosis extends DiagnosisResult {
   slips?: readonly SavedSlip[];
   /** The number of each slip's command in the review, or 0 if no command has caused it. */
   slipCommands?: Readonly<Partial<Record<SavedSlip['kind'], number>>>;
-  /** The mistake in one sentence, whether or not it is a slip. */
-  mistake?: SlipSentence | undefined;
 }
 
 /**

@@ -14,7 +14,7 @@ export function maskSlipCommand(line: string, mask: SecretMask, effects?: Comman
   return shorten(rest.length > 0 ? `${first} …` : first);
 }
 
-export const maskSentence = ({ key, params }: SlipSentence, mask: SecretMask): SlipSentence => ({
+const maskSentence = ({ key, params }: SlipSentence, mask: SecretMask): SlipSentence => ({
   key,
   params: mapValues(params, (value) =>
     typeof value === 'object' ? maskSentence(value, mask) : shorten(mask.maskText(String(value))),

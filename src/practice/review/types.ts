@@ -43,7 +43,7 @@ export interface ReviewedCheck {
 type ReviewedItem = ItemResult & Pick<ReviewedCheck, 'outcome' | 'command'>;
 
 export interface Slip {
-  /** Reviews have always called the kind `machine` `host`. */
+  /** `review --json` has the name `host` for the kind `machine`. */
   kind: Exclude<SlipKind, 'machine'> | 'host';
   command: number;
   message: string;

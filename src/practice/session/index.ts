@@ -43,7 +43,7 @@ export type { OpenLab } from './labs/openLab.ts';
 export type { WorkedSolution } from './labs/solution.ts';
 export type { OpenTutorial, TutorialSummary } from './labs/tutorials.ts';
 export type { FailedRetest, LossView } from './lossView.ts';
-export type { ProgressOverview, ProgressTracker, ResultSlips } from './progress.ts';
+export type { ProgressOverview, ProgressTracker } from './progress.ts';
 export type { DailyEstimate, ProgressSnapshot, SkillDetail } from './progressSnapshot.ts';
 export type { ProgressView } from './progressView.ts';
 export {

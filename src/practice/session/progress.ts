@@ -1,7 +1,6 @@
 // The user's readiness, plan and statistics, and the export and import of the progress.
 import { didYouMean } from '#lib/formats/editDistance.ts';
 import { chooseIncidentSeed, type Drill, type IncidentOptions, type LabOutline } from '../labs/index.ts';
-import type { SlipSentence } from '../labs/slips.ts';
 import {
   dailyMinutesRange,
   type ExamRecord,
@@ -77,11 +76,6 @@ export interface ProgressOverview extends DrillStatistics {
   losses: readonly LossView[];
 }
 
-export interface ResultSlips extends SlipChanges {
-  /** The latest mistake that a diagnosis has named in the open lab. */
-  mistake?: SlipSentence | undefined;
-}
-
 export class ProgressTracker {
   constructor(private readonly store: SessionStore) {}
 
@@ -133,10 +127,10 @@ export class ProgressTracker {
   }
 
   /** The slips of this attempt at the open lab or test, and the kinds that it has cleared. */
-  slipsOfOpenLab(): ResultSlips {
+  slipsOfOpenLab(): SlipChanges {
     const progress = this.store.readProgress();
     const { opened } = progress;
-    const { lab, slips = [], mistake, startedAt = 0, solvedAt, testTime } = opened ?? {};
+    const { lab, slips = [], startedAt = 0, solvedAt, testTime } = opened ?? {};
     const answers =
       opened && rulesOf(classifyAttempt(opened)).saves === 'all' ? listAnswers(progress, this.store.day) : [];
 
@@ -148,7 +142,6 @@ export class ProgressTracker {
     return {
       made: slips.map((slip) => ({ ...slip, count: countOf(slip.kind) })),
       cleared: hasEnded ? cleared : [],
-      mistake,
     };
   }
 

@@ -18,7 +18,6 @@ import type { LabSummary } from './labs/filter.ts';
 import { GeneratedTasks } from './labs/generatedTasks.ts';
 import { endAttempt, endTest, gradeOpenLab, recordCheck } from './labs/grading.ts';
 import {
-  type HintOptions,
   type RevealedHint,
   type RevealedSolution,
   resumeSolution,
@@ -228,9 +227,9 @@ export class Session {
   }
 
   /** Reveals the next hint, or repeats the last one if all have been shown. */
-  hint(words: Translations | undefined = this.store.translations?.(), options?: HintOptions): RevealedHint {
+  hint(words: Translations | undefined = this.store.translations?.()): RevealedHint {
     refuseHelp(this.store, 'hint');
-    return revealHint(this.store, this.reviews, () => this.opened().lab, words, options);
+    return revealHint(this.store, this.reviews, () => this.opened().lab, words);
   }
 
   /** Returns the bash script that solves the lab and its explanation in Markdown. */

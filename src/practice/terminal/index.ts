@@ -39,7 +39,7 @@ import { createCompletionRunner } from './completion/runner.ts';
 import { expandHistory, type HistoryExpansionResult } from './historyExpansion.ts';
 import { runWithFileWatch, withFileWatch } from './hostFileWatcher.ts';
 import { createErrorSink, LineObserver } from './lineObserver.ts';
-import { applyShellChanges, loginOf, returnHome } from './login.ts';
+import { applyShellChanges, findRepairHost, loginOf, returnHome } from './login.ts';
 import { expandPrompt } from './prompt.ts';
 import { newTerminal, type SavedShell, type TerminalState } from './savedState.ts';
 import { runInstantly } from './scripts/unattended.ts';
@@ -104,8 +104,21 @@ export class UserTerminal {
       this.shell.status = 0;
     }
 
-    if (state.shells.length === 0) delete state.appliedChanges;
+    if (state.shells.length === 0) {
+      delete state.appliedChanges;
+      this.enterRepairHost();
+    }
     this.applyLoginChanges();
+  }
+
+  private enterRepairHost(memory?: SavedShell['memory']): void {
+    const host = findRepairHost(this.cluster().state);
+    if (!host) return;
+
+    const machine = this.machine as HostMachine;
+    this.push(machine.as(machine.user, host), getUserAccount(machine.user).home);
+    if (memory) restoreShellState(this.shell, memory);
+    returnHome(this.shell);
   }
 
   /** Applies to the first shell what the lab's foreground scripts have changed since the last call. */
@@ -143,6 +156,7 @@ export class UserTerminal {
     if (memory && keepsMemory) restoreShellState(this.shell, memory);
     this.shell.history.splice(0, Number.POSITIVE_INFINITY, ...(history ?? []));
     returnHome(this.shell);
+    this.enterRepairHost(keepsMemory ? memory : undefined);
     delete this.state.appliedChanges;
     this.applyLoginChanges();
   }

@@ -1,10 +1,15 @@
 // Where the user's terminals start, and the changes that a lab's foreground scripts made to their shells.
-import type { ClusterState, ShellChange, TerminalLogin } from '#cluster/state.ts';
+import { type ClusterState, type ShellChange, type TerminalLogin, workHostOf } from '#cluster/state.ts';
+import type { HostState } from '#linux/host/state.ts';
 import type { Shell } from '#linux/shell/index.ts';
 import { restoreShellState, type ShellStateDiff } from './shellState.ts';
 
 export const loginOf = ({ login, bastion, base }: ClusterState): TerminalLogin =>
   login ?? { host: (bastion?.host ?? base).name, user: 'candidate', changes: [] };
+
+/** In an exam, logging in is part of the task. Its repair opens on the task's host, for which the hints are written. */
+export const findRepairHost = (state: ClusterState): HostState | undefined =>
+  state.examTask && state.attempt && !state.attempt.isExamTask ? workHostOf(state) : undefined;
 
 /** These variables point a client to one cluster, or to its files. */
 const clusterVariable = /^(?:KUBECONFIG$|HELM_KUBE|HELM_NAMESPACE$|ETCDCTL_)/;

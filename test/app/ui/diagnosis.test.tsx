@@ -9,6 +9,7 @@ import type { DocsPage } from '#practice/labs/index.ts';
 import { findPassage } from '#practice/labs/pages/passages.ts';
 import type { PassageId } from '#practice/labs/pages/references.ts';
 import { listResultHints } from '#practice/session/hints/result.ts';
+import { describePlace } from '#practice/session/hints/text.ts';
 import { hintAt } from '#practice/session/labs/help.ts';
 import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
 import { sampleDiagnosis } from '../../practice/diagnosis/sample.ts';
@@ -48,7 +49,8 @@ it('shows the verdict first, and accepts keys until the diagnosis arrives', asyn
 it("marks the line of the user's output that a hint has asked for", async () => {
   const { deps, frame, type } = await openLab();
   const evidence = { name: 'data', patterns: ['slow'] };
-  const hints = listResultHints({ ...sampleDiagnosis, evidence }, deps.translations);
+  const diagnosis = { ...sampleDiagnosis, evidence };
+  const hints = [describePlace(diagnosis, deps.translations), ...listResultHints(diagnosis, deps.translations)];
   let number = 0;
   vi.spyOn(deps.session, 'hint').mockImplementation(() => hintAt(hints, ++number) ?? expect.unreachable());
   await type(keys.f3, 'cat other slow\r');

@@ -162,7 +162,7 @@ async function solve(kind: 'practice' | 'test', made: CountedSlip[], lab?: { id:
   return { ...window, header };
 }
 
-it('shows the commands of a solved lab instead of its task, and explains a slip once', async () => {
+it('shows the commands of a solved lab instead of its task, and the slip that its review has found', async () => {
   const { frame, type } = await solve('practice', [
     { kind: 'namespace', command: 'k create cm offers', points: 0, count: 1 },
   ]);

@@ -1,17 +1,10 @@
 // Renders the user's slips for Home, the results and `cka-lab progress`.
 import { printable } from '#lib/formats/printable.ts';
-import { getOwn, isObject, mapValues } from '#lib/json.ts';
+import { isObject, mapValues } from '#lib/json.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import { markDifferences } from '#practice/labs/index.ts';
-import {
-  type SavedSlip,
-  type SlipKind,
-  type SlipSentence,
-  slipDescriptions,
-  slipSentence,
-} from '#practice/labs/slips.ts';
-import type { CountedSlip, RecurringSlip } from '#practice/progress/study/index.ts';
-import type { ResultSlips } from '#practice/session/index.ts';
+import { type SavedSlip, type SlipKind, slipDescriptions } from '#practice/labs/slips.ts';
+import type { CountedSlip, RecurringSlip, SlipChanges } from '#practice/progress/study/index.ts';
 import { renderText } from './diagnosis.ts';
 import { renderMark } from './glyphs.ts';
 import { hangIndent, renderSection, type TextStyle } from './textStyle.ts';
@@ -48,35 +41,6 @@ export const describeSlip = (
   { kind, sentence }: Pick<SavedSlip, 'kind' | 'sentence'>,
   translations: Translations,
 ): string => toSentence(formatSentence(sentence, translations) ?? formatSlipText(translations, kind, 'mistake'));
-
-/** The past tense of each state of the diagnosis, and the parameter that has the value. */
-const pastStates: Readonly<Record<string, readonly [message: string, value: string]>> = {
-  'diagnosis.state.field': ['had', 'setting'],
-  'diagnosis.state.noField': ['lacked', 'setting'],
-  'diagnosis.state.line': ['had', 'line'],
-  'diagnosis.state.entry': ['had', 'value'],
-  'diagnosis.answer.value': ['had', 'line'],
-};
-
-/** A diagnosis describes a state that still fails. Returns it in the past tense, or undefined if it names no place. */
-function toPastTense(sentence: SlipSentence): SlipSentence | undefined {
-  const { key, params } = sentence;
-  if (!/^diagnosis\.(verdict|item)\./.test(key)) return sentence;
-  if (key === 'diagnosis.verdict.namespace')
-    return slipSentence('namespace', { ...params, expected: params?.wanted ?? '' });
-
-  const state = typeof params?.state === 'object' ? params.state : sentence;
-  const subject = state.params?.subject ?? state.params?.place ?? state.params?.name;
-  if (subject === undefined) return undefined;
-
-  const [message, name = ''] = getOwn(pastStates, state.key) ?? [];
-  const value = state.params?.[name];
-  if (!message || value === undefined) return slipSentence('differs', { subject });
-
-  const past = { key: `slips.past.${message}`, params: { subject, value } };
-  const wanted = key === 'diagnosis.verdict.stated' ? params?.value : undefined;
-  return wanted === undefined ? past : { key: 'slips.past.asked', params: { past, wanted } };
-}
 
 /** Such as "Wrong namespace, for the fourth time". */
 function formatRecurrence({ kind, count }: Pick<CountedSlip, 'kind' | 'count'>, translations: Translations): string {
@@ -120,36 +84,22 @@ const formatCleared = (kinds: readonly SlipKind[], translations: Translations): 
     slips: kinds.map((kind) => formatSlipText(translations, kind, 'title')).join(', '),
   });
 
-/**
- * What a result says about slips. A solved task names what was repaired. An unsolved one has its diagnosis, so it only
- * says which slips recur, and whether a requirement was left out.
- */
+/** What a result says about slips. An unsolved one has its diagnosis, so it only says which recur, or what was left out. */
 export function listSlipNotes(
-  { made, cleared, mistake }: ResultSlips,
+  { made, cleared }: SlipChanges,
   isSolved: boolean,
   translations: Translations,
 ): { mark: 'passed' | 'partial'; text: string }[] {
-  const other = made.length === 0 ? formatSentence(mistake && toPastTense(mistake), translations) : undefined;
-  const repaired = [
-    ...made.map((slip) => {
-      const sentence = slip.sentence && toPastTense(slip.sentence);
-      const text = describeSlip({ kind: slip.kind, ...(sentence && { sentence }) }, translations);
-      return slip.kind === 'unverified' ? text : `${formatRecurrence(slip, translations)}. ${text}`;
-    }),
-    ...(other === undefined ? [] : [toSentence(other)]),
-  ];
-  const texts = isSolved
-    ? repaired.map((text) => translations.format('slips.repaired', { mistake: text }))
-    : made
-        .filter(({ kind, count }) => count > 1 || kind === 'omitted')
-        .map((slip) => toSentence(formatRecurrence(slip, translations)));
+  const texts = (isSolved ? [] : made)
+    .filter(({ kind, count }) => count > 1 || kind === 'omitted')
+    .map((slip) => toSentence(formatRecurrence(slip, translations)));
   return [
     ...texts.map((text) => ({ mark: 'partial', text }) as const),
     ...(cleared.length > 0 ? [{ mark: 'passed', text: formatCleared(cleared, translations) } as const] : []),
   ];
 }
 
-export const renderSlipNotes = (slips: ResultSlips, isSolved: boolean, style: TextStyle): string[] =>
+export const renderSlipNotes = (slips: SlipChanges, isSolved: boolean, style: TextStyle): string[] =>
   listSlipNotes(slips, isSolved, style.translations).flatMap(({ mark, text }) =>
     hangIndent(`${renderMark(mark, style.theme)} `, renderText(text, { ...style, width: style.width - 2 })),
   );

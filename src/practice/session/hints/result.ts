@@ -2,16 +2,22 @@
 import type { Diagnosis } from '../../diagnosis/types.ts';
 import type { Translations } from '../../i18n/index.ts';
 import { describeChain } from './chain.ts';
-import { describeDifference, describePlace, joinParagraphs } from './text.ts';
+import { describeDifference, joinParagraphs } from './text.ts';
 import type { Hint } from './types.ts';
 
-/** For a gap in knowledge, what differs also has the rule. */
+/** What differs has the rule for a gap in knowledge. The IDs are those of the same hints in the lab. */
 export function listResultHints(diagnosis: Diagnosis, words: Translations): Hint[] {
-  const { gap, repair } = diagnosis;
+  const { key, gap, repair } = diagnosis;
   const text = joinParagraphs([describeDifference(diagnosis, words), ...(gap?.rule ?? [])]);
-  const last: Hint[] = repair.length > 0 ? [{ topic: 'repair', text: '', repair }] : [{ text: '', solution: {} }];
+  const details = joinParagraphs(gap?.details ?? []);
+  const last: Hint = repair.length > 0 ? { topic: 'repair', text: '', repair } : { text: '', solution: {} };
 
-  return [describePlace(diagnosis, words), { topic: 'what', text, passage: gap?.passage }, ...last];
+  return [
+    { topic: 'what', text, passage: gap?.passage, ids: [`${key} rule`, `${key} place`] },
+    // Those of a hidden fault would only lead to what the first hint has named.
+    ...(details && !diagnosis.isHidden ? [{ text: details, ids: [`${key} what`] }] : []),
+    last,
+  ];
 }
 
 /** For a task without a diagnosis. */

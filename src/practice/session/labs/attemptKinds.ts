@@ -23,6 +23,7 @@ const rules: Readonly<Record<AttemptKind['kind'], AttemptRules>> = {
   finalCheck: { isGraded: true, saves: 'submission', begins: 'midway' },
   afterFinalCheck: { isGraded: false, saves: 'nothing', begins: 'afterSubmission' },
   retry: { isGraded: false, saves: 'nothing', begins: 'midway' },
+  retriedTest: { isGraded: false, saves: 'solve', begins: 'midway' },
   repair: { isGraded: false, saves: 'all', begins: 'atStart' },
   // The exam has already recorded the failure, so trying again must not add a second one.
   continuedRepair: { isGraded: false, saves: 'solve', begins: 'midway' },
@@ -36,7 +37,7 @@ export function classifyAttempt({ lab, mode, finalCheck, retry, repair, testTime
   if (finalCheck) return { kind: mode ? 'finalCheck' : 'afterFinalCheck' };
   if (mode) return { kind: 'test' };
   if (repair) return { kind: retry ? 'continuedRepair' : 'repair', repair };
-  if (retry) return { kind: 'retry' };
+  if (retry) return { kind: testTime === undefined ? 'retry' : 'retriedTest' };
   if (testTime !== undefined) return { kind: 'afterTest' };
   return { kind: lab.startsWith(playedLabPrefix) ? 'thirdParty' : 'lab' };
 }
@@ -69,7 +70,8 @@ export const canMoveOn = (open: OpenLab): boolean => open.solved || rulesOf(open
 /** The item of today's list that the attempt belongs to. */
 function findPlanItemOf({ kind, lab }: OpenLab): Pick<PlanItem, 'kind' | 'id'> {
   if (kind === 'finalCheck') return { kind: 'drill', id: finalCheckItem.id };
-  return { kind: kind === 'test' || kind === 'afterTest' ? 'test' : lab.incident ? 'incident' : 'lab', id: lab.id };
+  const isTest = kind === 'test' || kind === 'afterTest' || kind === 'retriedTest';
+  return { kind: isTest ? 'test' : lab.incident ? 'incident' : 'lab', id: lab.id };
 }
 
 /** Whether the attempt is work on the item. The retest of a written lab has the ID of the practice before it. */

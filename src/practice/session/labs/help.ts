@@ -27,11 +27,6 @@ export function hintAt(hints: readonly Hint[], number: number): RevealedHint | u
   return hint && { ...hint, number, of: hints.length, ...(nextTopic && { nextTopic }) };
 }
 
-export interface HintOptions {
-  /** The lowest number to reveal. */
-  atLeast?: number;
-}
-
 export interface RevealedSolution extends WorkedSolution {
   /** The number of steps that the user has seen. */
   shown: number;
@@ -70,11 +65,10 @@ function revealFromSeries(
   lab: Lab,
   series: HintSeries,
   words: Translations | undefined,
-  { atLeast = 1 }: HintOptions,
 ): RevealedHint {
   const { hints } = series;
   const read = listReadHints(store.readProgress().opened as Opened, series);
-  const number = Math.min(Math.max(findNextHint(series, read) + 1, atLeast), hints.length);
+  const number = findNextHint(series, read) + 1;
   const hint = hintAt(hints, number);
   if (!hint) throw new SessionError(`The lab ${lab.id} has no hints.`);
 
@@ -108,7 +102,6 @@ export function revealHint(
   reviews: AttemptReviews,
   readOpenLab: () => Lab,
   words: Translations | undefined,
-  options: HintOptions = {},
 ): RevealedHint {
   // This is read first, so that the hint is discarded if another window opens another lab or step during the search.
   const opened = store.readProgress().opened as Opened;
@@ -118,7 +111,7 @@ export function revealHint(
     if (!isStillAt(store, opened))
       throw new SessionError('Another window has changed the task. Run `cka-lab hint` again.');
     return series
-      ? revealFromSeries(store, lab, series, words, options)
+      ? revealFromSeries(store, lab, series, words)
       : revealStepHint(store, lab, store.readProgress().opened as Opened);
   });
 }

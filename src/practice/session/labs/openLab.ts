@@ -9,8 +9,8 @@ export type AttemptKind =
   | { kind: 'test' | 'finalCheck' }
   /** The practice that continues a submission. */
   | { kind: 'afterTest' | 'afterFinalCheck' }
-  /** Continues a recorded attempt from one of its commands. */
-  | { kind: 'retry' }
+  /** Continues a recorded attempt from one of its commands. After a lost test, that is the test's repair. */
+  | { kind: 'retry' | 'retriedTest' }
   /** An exam task that lost points, from where the user stopped or else from its start. */
   | { kind: 'continuedRepair' | 'repair'; repair: RepairedTask };
 

@@ -32,7 +32,7 @@ import { Disputes } from './disputes.ts';
 import { RecordedAttempt } from './grading.ts';
 import { joinStagedResults, stageTestDiagnosis } from './pending.ts';
 import { listHeaders, openRecord } from './records.ts';
-import { loadStateBefore, prepareRetry } from './retry.ts';
+import { followsLostTest, loadStateBefore, prepareRetry } from './retry.ts';
 import { saveExamSlips, trackOpenSlips } from './slipRecording.ts';
 import {
   completeStagedResult,
@@ -191,6 +191,13 @@ export class AttemptReviews {
     this.store.changeProgress(({ opened }) => opened && Object.assign(opened, { diagnosisShown: key }));
   }
 
+  /** Call when a result shows these hints of the open lab. Its own text is no help, so they do not count. */
+  recordHintsOfResult(ids: readonly string[]): void {
+    this.store.changeProgress(({ opened }) => {
+      if (opened) opened.hintsRead = [...new Set([...(opened.hintsRead ?? []), ...ids])];
+    });
+  }
+
   private recordDiagnosisOfCheck(result: DiagnosisResult): void {
     const { diagnosis } = selectForCheck(result);
     if (diagnosis) this.recordDiagnosisShown(diagnosis);
@@ -281,12 +288,17 @@ export class AttemptReviews {
   }
 
   /**
-   * Replaces any open lab with the attempt's state before this command. The result counts only if it repairs an exam
-   * task. `heading` introduces the earlier commands in the terminal.
+   * Replaces any open lab with the attempt's state before this command. The result counts only if it repairs a test
+   * or an exam task. `heading` introduces the earlier commands in the terminal.
    */
   retry(id: number, command: number, heading?: string): void {
     const attempt = new RecordedAttempt(this.store, this.attemptStore, id);
-    commitAttempt(this.store, prepareRetry(attempt, command, this.repairs.findRetried(attempt), heading));
+    const repair = this.repairs.findRetried(attempt);
+    const prepared = prepareRetry(attempt, command, repair, heading);
+    const repairsTest =
+      !repair && !attempt.lab.answerFiles && followsLostTest(this.store.readProgress(), this.attemptStore, id);
+
+    commitAttempt(this.store, { ...prepared, opened: { ...prepared.opened, ...(repairsTest && { testTime: 0 }) } });
   }
 
   /** Throws if `retry` would, and changes nothing. */

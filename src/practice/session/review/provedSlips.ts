@@ -7,7 +7,7 @@ import { computeScore } from '../../labs/score.ts';
 import { mergeSlips, type SlipKind, type SlipSentence, slipSentence } from '../../labs/slips.ts';
 import { divideCostOfLimit, sumPointsLostTo } from '../../progress/index.ts';
 import type { SavedDiagnosis } from '../../review/record.ts';
-import { maskSentence, toSavedSlip } from '../../review/savedSlips.ts';
+import { toSavedSlip } from '../../review/savedSlips.ts';
 import { findUnverifiedCommand, slipKindOf } from '../../review/slips.ts';
 import { mayBeGap } from '../../review/struggles.ts';
 import type { TimelineStep } from '../../review/timeline.ts';
@@ -136,9 +136,11 @@ export function proveSlips(
   results: readonly CheckResult[],
   isGradedOnce: boolean,
   omitted: TaskItem | undefined,
-): Pick<SavedDiagnosis, 'slips' | 'slipCommands' | 'mistake'> {
+): Pick<SavedDiagnosis, 'slips' | 'slipCommands'> {
   const diagnosis = found?.isHidden ? undefined : found;
-  const own = diagnosis && findDiagnosedSlip(attempt, diagnosis, results, isGradedOnce);
+  // The user has seen a command fail in the wrong namespace, so that slip reveals no hidden fault.
+  const isSeen = found?.slip?.kind === 'namespace' && found.what.some(({ role }) => role === 'failure');
+  const own = found && (diagnosis || isSeen) ? findDiagnosedSlip(attempt, found, results, isGradedOnce) : undefined;
   const checked = listCheckedSlips(attempt, results, own?.kind)
     .filter((slip) => !isPartOfGap(slip, found))
     .map((slip) =>
@@ -153,8 +155,8 @@ export function proveSlips(
   const isLeftOut = omitted && !isCertainGap(found) && certain.every(({ kind }) => kind === 'unverified');
   const proved = isLeftOut ? [describeOmission(omitted, results)] : found ? sharePoints(certain, found) : certain;
 
-  const mistake = diagnosis && describeMistake(diagnosis);
-  if (proved.length === 0 && !mistake) return { slips: [] };
+  if (proved.length === 0) return { slips: [] };
+
   const { checkpoints, timeline, lab } = attempt;
   const mask = createMaskOfStates([checkpoints[0], checkpoints.at(-1)].map((one) => one && attempt.loadState(one)));
   const failed = lab.checks.filter((check) => results.some(({ id, passed }) => id === check.id && !passed));
@@ -166,9 +168,5 @@ export function proveSlips(
     return toSavedSlip({ ...slip, line, effects, isAboutSecret }, mask);
   });
   const slipCommands = Object.fromEntries(proved.toReversed().map(({ kind, command }) => [kind, command]));
-  return {
-    slips: mergeSlips(slips),
-    slipCommands,
-    mistake: mistake && !isAboutSecret ? maskSentence(mistake, mask) : undefined,
-  };
+  return { slips: mergeSlips(slips), slipCommands };
 }

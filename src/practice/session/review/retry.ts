@@ -1,7 +1,9 @@
 // Retry from here: opens an attempt's lab as practice, with the cluster and files as they were before a command.
 import type { ClusterState } from '#cluster/index.ts';
+import { workHostOf } from '#cluster/state.ts';
 import { printable } from '#lib/formats/printable.ts';
-import type { RepairedTask } from '../../progress/index.ts';
+import type { RepairedTask, UserProgress } from '../../progress/index.ts';
+import type { AttemptStore } from '../../review/record.ts';
 import type { TimelineStep } from '../../review/timeline.ts';
 import { candidateHome } from '../../runner/userFiles.ts';
 import type { SavedShell, TerminalState } from '../../terminal/index.ts';
@@ -40,6 +42,12 @@ export function loadStateBefore(
 function shellsLeadingTo(shell: SavedShell, { base }: ClusterState): SavedShell[] {
   const first = { host: base.name, user: 'candidate', cwd: candidateHome };
   return shell.host === first.host && shell.user === first.user ? [shell] : [first, shell];
+}
+
+/** The hints of an exam task are for its host, wherever the user was at the end. */
+function listRepairShells(state: ClusterState, last: SavedShell | undefined): SavedShell[] {
+  const { name: host } = workHostOf(state);
+  return shellsLeadingTo(last?.host === host ? last : { host, user: 'candidate', cwd: candidateHome }, state);
 }
 
 const isTyped = ({ kind, isContinued }: TimelineStep): boolean => kind === 'command' && !isContinued;
@@ -87,6 +95,9 @@ export function prepareRetry(
   const { shell } = steps.slice(0, command).findLast((step) => step.shell) ?? {};
   // The other tasks of the exam no longer exist.
   if (state.examTask) state.examTask = { ...state.examTask, otherTasks: {} };
+  const isOnTaskHost = state.examTask && (from === undefined || !shell || shell.host === state.base.name);
+  const shells = isOnTaskHost ? listRepairShells(state, shell) : shell ? shellsLeadingTo(shell, state) : [];
+
   return {
     template: setup.template,
     state,
@@ -94,12 +105,29 @@ export function prepareRetry(
     record: { setup, about: { retryOf } },
     opened: {
       ...(values && { values }),
-      terminal: {
-        ...restoreTerminal(shell ? shellsLeadingTo(shell, state) : [], steps.slice(0, command - 1), heading),
-      },
+      terminal: { ...restoreTerminal(shells, steps.slice(0, command - 1), heading) },
       retry: { ...retryOf, ...(hostnames && { hostnames }), ...(host !== undefined && { host }) },
       ...(repair && { repair }),
       before,
     },
   };
+}
+
+/** Whether an attempt is the lab's last test, which has lost points, or later work. A solved lab has nothing to win back. */
+export function followsLostTest(
+  { attempts }: Pick<UserProgress, 'attempts'>,
+  records: AttemptStore,
+  id: number,
+): boolean {
+  const { lab, retryOf } = records.readHeader(id);
+  if (retryOf)
+    return records.ids().includes(retryOf.attempt) && followsLostTest({ attempts }, records, retryOf.attempt);
+
+  const lastStep = records.readEvents(id)?.findLast((event) => 'step' in event);
+  const own = attempts.filter((one) => one.lab === lab);
+  const index = own.findLastIndex(({ mode }) => mode === 'test');
+  const test = own[index];
+  return (
+    test !== undefined && test.startedAt <= (lastStep?.at ?? 0) && own.slice(index).every(({ points }) => points < 100)
+  );
 }

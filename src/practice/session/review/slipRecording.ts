@@ -7,7 +7,7 @@ import type { DecidedSlip } from '../../review/slips.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import type { RecordedAttempt } from './grading.ts';
 
-type FoundSlips = Pick<SavedDiagnosis, 'slips' | 'mistake' | 'hasStarted' | 'isQuick' | 'isComplete'>;
+type FoundSlips = Pick<SavedDiagnosis, 'slips' | 'hasStarted' | 'isQuick' | 'isComplete'>;
 
 const hadTimeLeft = ({ time, outline }: LabAttempt): boolean => time < (outline?.minutes ?? 0) * 60_000;
 
@@ -50,7 +50,6 @@ export function trackOpenSlips(store: SessionStore, trigger: 'check' | 'help'): 
       if (result && !test) result.slips = mergeSlips(result.slips, slips);
       if (!draft.opened || draft.opened.attempt !== opened.attempt) return;
       draft.opened.slips = mergeSlips(draft.opened.slips, slips);
-      if (found.mistake) draft.opened.mistake = found.mistake;
     });
   };
 }

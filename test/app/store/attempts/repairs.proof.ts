@@ -1,5 +1,6 @@
 // Tests the repair of an exam's lost tasks, and the protection of work that continues a result.
 import { describe, expect, it } from 'vitest';
+import { newTerminal } from '#practice/session/index.ts';
 import { AttemptFixture } from './fixture.ts';
 
 const create = 'kubectl create configmap offers -n shop';
@@ -34,6 +35,16 @@ describe('a repair', () => {
 
     expect(session.check().passed).toBe(true);
     expect(repairs.list(startedAt).map(({ isRepaired }) => isRepaired)).toEqual([true, false]);
+  });
+
+  it("opens on the task's host, also in a new terminal, although the user had left it", async () => {
+    const { user, session, store, openFirst } = await finishExam(create, 'exit', 'clear');
+    const [host] = store.readProgress().exams[0]?.tasks[0]?.hosts ?? [];
+    openFirst();
+    expect(await user.type('hostname')).toMatch(new RegExp(`^${host}\\r?\\n`));
+
+    session.saveTerminal(newTerminal());
+    expect(await user.terminal.start('hostname', user.openShell()).done).toMatch(new RegExp(`^${host}\\r?\\n`));
   });
 
   it('continues the work, saves only its solve, and leaves the exam alone', async () => {

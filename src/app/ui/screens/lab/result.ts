@@ -1,8 +1,8 @@
 // The result of the open lab, or of the test that has become it.
 
-import type { ProgressChanges } from '#practice/progress/study/index.ts';
+import type { ProgressChanges, SlipChanges } from '#practice/progress/study/index.ts';
 import { listResultHints } from '#practice/session/hints/result.ts';
-import { type FailedRetest, type ResultSlips, rulesOf } from '#practice/session/index.ts';
+import { type FailedRetest, rulesOf } from '#practice/session/index.ts';
 import { hintAt } from '#practice/session/labs/help.ts';
 import type { App } from '../../context.ts';
 import { closeAction, homeAction } from '../../frame/actions.ts';
@@ -30,6 +30,7 @@ export interface LabOutcome extends ShownCheck {
 function describeAchievement(app: App, { open, changes }: LabOutcome): string {
   const isUnaided = open.hintsUsed === 0 && rulesOf(open).begins === 'atStart';
   if (changes && 'repair' in open) return app.translate('result.gains.repaired');
+  if (changes && open.kind === 'retriedTest') return app.translate('result.gains.repairedTest');
   if (changes?.isFirstLab) return app.translate(isUnaided ? 'result.gains.firstUnaided' : 'result.gains.first');
   return changes && isUnaided ? app.translate('result.gains.unaided') : '';
 }
@@ -37,7 +38,8 @@ function describeAchievement(app: App, { open, changes }: LabOutcome): string {
 function describeOutcome(app: App, outcome: LabOutcome): { verdict: string; lines: string[] } {
   const { score, open, changes, isTest } = outcome;
   const { timeUsed: time, lab, helped, kind } = open;
-  const best = score.passed && !helped && kind !== 'continuedRepair' ? changes?.best : undefined;
+  const isPartial = rulesOf(open).saves === 'solve';
+  const best = score.passed && !helped && !isPartial ? changes?.best : undefined;
   const verdict = app.translate(
     `result.verdicts.${best !== undefined && subtractDurations(best, time) > 0 ? 'best' : markOfPoints(score.points)}`,
     {
@@ -48,10 +50,9 @@ function describeOutcome(app: App, outcome: LabOutcome): { verdict: string; line
   const caveat = isTest ? !isEvidence && 'seen' : kind === 'retry' ? 'retry' : helped && 'solution';
 
   // The target is for the whole task.
-  const pace =
-    kind === 'continuedRepair'
-      ? ''
-      : describeTime(app, { time, best, target: lab.minutes * 60_000, isUnsolved: !score.passed });
+  const pace = isPartial
+    ? ''
+    : describeTime(app, { time, best, target: lab.minutes * 60_000, isUnsolved: !score.passed });
   const gain = isTest ? describeEstimateChange(app, changes) : describeAchievement(app, outcome);
   const note = caveat ? app.translate(`result.notes.${caveat}`) : gain;
   const wonBack = isTest && changes?.wonBack ? app.translate('result.gains.wonBack') : '';
@@ -62,12 +63,9 @@ function describeOutcome(app: App, outcome: LabOutcome): { verdict: string; line
 }
 
 /** The slips, and with them the loss of a retest, are known once the diagnosis has ended, and are then read only once. */
-function createNotes(
-  { session }: App,
-  { open, score, diagnosis, isTest }: LabOutcome,
-): { renderNotes(style: TextStyle): string[]; listNotedSlips(): ResultSlips['made'] } {
-  let notes: { slips: ResultSlips; retest: FailedRetest | undefined } | undefined;
-  const renderNotes = (style: TextStyle): string[] => {
+function createNotes({ session }: App, { open, score, diagnosis, isTest }: LabOutcome): (style: TextStyle) => string[] {
+  let notes: { slips: SlipChanges; retest: FailedRetest | undefined } | undefined;
+  return (style) => {
     if (!diagnosis.nextJob())
       notes ??= {
         slips: session.progress.slipsOfOpenLab(),
@@ -78,7 +76,6 @@ function createNotes(
     const retest = notes.retest ? wrapText(describeFailedRetest(notes.retest, style.translations), style.width) : [];
     return [...retest, ...renderSlipNotes(notes.slips, score.passed, style)];
   };
-  return { renderNotes, listNotedSlips: () => (score.passed && notes ? notes.slips.made : []) };
 }
 
 /** `resume` returns to the terminal. */
@@ -95,7 +92,7 @@ export function showLabResult(app: App, outcome: LabOutcome, resume: (withSoluti
   };
   const readFirst = () => {
     const found = diagnosis.read().diagnosis;
-    return found && hintAt(listResultHints(found, deps.translations), 2);
+    return found && hintAt(listResultHints(found, deps.translations), 1);
   };
   app.show(
     taskResultScreen(app, {
@@ -111,14 +108,15 @@ export function showLabResult(app: App, outcome: LabOutcome, resume: (withSoluti
       task: lab.task,
       results: score.results,
       checked: score,
-      ...createNotes(app, outcome),
+      renderNotes: createNotes(app, outcome),
       renderPreface: () => renderPendingDiagnosis(app, diagnosis),
       hasPoints: isTest,
       hints: score.passed
         ? undefined
         : {
             readFirst,
-            reveal: (atLeast) => session.hint(deps.translations, { atLeast }),
+            onShown: ({ ids = [] }) => session.reviews.recordHintsOfResult(ids),
+            reveal: () => session.hint(deps.translations),
             goBack: (command) => goBackInOpenLab(app, command),
           },
       attempt,

@@ -117,9 +117,12 @@ export function openLab(app: App, lab: Pick<Lab, 'id' | 'title'>): void {
 }
 
 /** Resumes the task if it is in progress, and otherwise opens it from where the user stopped in the exam. */
-export function openRepair(app: App, lost: LostExamTask): void {
+export function openRepair(app: App, lost: LostExamTask, hintsRead: readonly string[] = []): void {
   const { repairs } = app.session.reviews;
-  const open = (): void => repairs.open(lost, app.translate('review.earlierCommands'));
+  const open = (): void => {
+    repairs.open(lost, app.translate('review.earlierCommands'));
+    if (hintsRead.length > 0) app.session.reviews.recordHintsOfResult(hintsRead);
+  };
   if (!repairs.isInProgress(lost)) startLab(app, { id: lost.lab, title: lost.title }, open);
   else
     app.busy(app.translate('app.opening'), () => {

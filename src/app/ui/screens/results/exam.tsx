@@ -241,7 +241,8 @@ function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResult
     addDiagnoses({ ...report, tasks }, readMistakes()).tasks.find((one) => one.n === n) as TaskReport;
   const subject = { app, report, readTask };
   const task = readTask();
-  const { help, actions: hintActions } = useResultHint(listTaskHints(subject), n);
+  const [hintsRead] = useState(() => new Set<string>());
+  const { help, actions: hintActions } = useResultHint(listTaskHints(subject, hintsRead), n);
   const style = app.textStyle(app.size.columns - 2);
   const lessons = useMemo(
     () => (task.attempted ? [] : listLessonRows(app, 'exam', task.lab)),
@@ -269,7 +270,7 @@ function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResult
     panelRows + 3,
     Math.min(panelRows + 1 + tasks.length, room - Math.max(detailRows, panelRows + 5)),
   );
-  const finish = finishAsLab(subject);
+  const finish = finishAsLab(subject, hintsRead);
   const actions = [
     isAtEnd ? enterAction(() => app.navigate('home'), 'home') : enterAction(finish.run, finish.action),
     ...listTaskActions(subject, dispute, onShown),

@@ -47,34 +47,37 @@ export function renderTaskGrading(task: TaskReport, isDiagnosed: boolean, style:
     : renderChecks(task.results, { isDiagnosed, passages }, style);
 }
 
-export function listTaskHints(subject: ReportedTask): HintSource | undefined {
+/** `read` collects the IDs of the hints that the user sees. */
+export function listTaskHints(subject: ReportedTask, read: Set<string>): HintSource | undefined {
   const { app, readTask } = subject;
   const { translations } = app.deps;
-  // The result begins with the hint before the last one.
-  const reveal = (number?: number): RevealedHint | undefined => {
+  const reveal = (number: number): RevealedHint | undefined => {
     const { diagnosis, chain, hosts: [host = 'base'] = [] } = readTask();
     const hints = diagnosis
       ? listResultHints(diagnosis, translations)
       : chain && listChainHints(chain, host, translations);
-    return hints && hintAt(hints, number ?? Math.max(1, hints.length - 1));
+    return hints && hintAt(hints, number);
   };
 
   const { opened, attempted, points, lab, title } = readTask();
   if (!opened || points >= 100) return undefined;
   return {
-    readFirst: () => (attempted ? reveal() : undefined),
+    readFirst: () => (attempted ? reveal(1) : undefined),
+    onShown: ({ ids = [] }) => {
+      for (const id of ids) read.add(id);
+    },
     reveal,
     goBack: (command) => goBack(app, { id: lab, title }, findAttempt(subject), command),
   };
 }
 
 /** A solved task restarts, unless it is in progress. */
-export function finishAsLab({ app, report, readTask }: ReportedTask): NextRow {
+export function finishAsLab({ app, report, readTask }: ReportedTask, hintsRead: ReadonlySet<string>): NextRow {
   const { n, lab, title } = readTask();
   const { repairs } = app.session.reviews;
   const lost = repairs.list(report.startedAt).find(({ task }) => task === n);
   const run = (): void => {
-    if (lost) openRepair(app, lost);
+    if (lost) openRepair(app, lost, [...hintsRead]);
     else openLab(app, { id: lab, title });
   };
 
@@ -96,6 +99,7 @@ export function showTaskResult(subject: ReportedTask, dispute: Action, onShown: 
   const { app } = subject;
   const task = subject.readTask();
   const { screen } = app;
+  const hintsRead = new Set<string>();
   const { time, minutes, points, earned, weight, attempted, withdrawn, seen } = task;
   const verdict = app.translate(attempted ? `result.verdicts.${markOfPoints(points)}` : 'result.verdicts.skipped', {
     time: formatSpokenDuration(time, app.deps.translations),
@@ -123,9 +127,9 @@ export function showTaskResult(subject: ReportedTask, dispute: Action, onShown: 
       readPassages: () => subject.readTask().passages,
       hasPoints: false,
       weight,
-      hints: listTaskHints(subject),
+      hints: listTaskHints(subject, hintsRead),
       attempt: attempted ? findAttempt(subject) : undefined,
-      next: [finishAsLab(subject), ...listLessonRows(app, 'exam', task.lab)],
+      next: [finishAsLab(subject, hintsRead), ...listLessonRows(app, 'exam', task.lab)],
       actions: [examSolutionAction(subject), dispute, backAction(() => app.show(screen), 'back', ['left'])],
       onShown,
     }),

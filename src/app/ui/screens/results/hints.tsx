@@ -1,5 +1,5 @@
-// The hint and the checks of a result. The hint opens at what differs, and F3 shows the repair.
-import { useState } from 'react';
+// The hint and the checks of a result. The hint opens at what differs, and F3 shows the next one.
+import { useEffect, useState } from 'react';
 import type { CheckResult } from '#practice/labs/index.ts';
 import type { RevealedHint } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
@@ -15,7 +15,9 @@ import { fitParts, type HelpPart, joinParts } from '../work/fit.ts';
 export interface HintSource {
   /** Undefined until the mistake is found, or if only a hint may reveal it. */
   readFirst(): RevealedHint | undefined;
-  reveal(atLeast: number): RevealedHint | undefined;
+  onShown?(hint: RevealedHint): void;
+  /** `number` follows that of the hint on the screen. */
+  reveal(number: number): RevealedHint | undefined;
   /** Returns to the state before the command with this number, or with 0 to the start. */
   goBack(command: number): void;
 }
@@ -25,10 +27,13 @@ export function useResultHint(source: HintSource | undefined, subject = 0) {
   const app = useApp();
   const [revealed, setRevealed] = useState<{ subject: number; hint: RevealedHint }>();
   const hint = revealed?.subject === subject ? revealed.hint : source?.readFirst();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the IDs identify the hint, which is a new object in each render.
+  useEffect(() => void (hint && source?.onShown?.(hint)), [hint?.ids?.join()]);
+
   const help = hint && hintHelp(app, hint);
   const reveal = (): void =>
     app.busy(app.translate('lab.findingHint'), () => {
-      const next = source?.reveal((hint?.number ?? 1) + 1);
+      const next = source?.reveal((hint?.number ?? 0) + 1);
       if (next) setRevealed({ subject, hint: next });
       else app.showMessage(app.translate('result.noHint'));
     });

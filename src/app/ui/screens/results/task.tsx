@@ -2,7 +2,6 @@
 import { useState } from 'react';
 import type { CheckResult, LabScore } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
-import type { SavedSlip } from '#practice/labs/slips.ts';
 import type { CheckPassages } from '#practice/session/exams/passages.ts';
 import type { AttemptReview, StagedResult } from '#practice/session/review/index.ts';
 import { ignoreSessionError } from '#practice/session/sessionStore.ts';
@@ -40,8 +39,6 @@ interface TaskResultContent {
   weight?: number;
   /** Returns the rows below the summary. */
   renderNotes?(style: TextStyle): string[];
-  /** Returns the slips that those rows explain. */
-  listNotedSlips?(): readonly SavedSlip[];
   /** Returns what precedes the checks. */
   renderPreface?(): HelpPart[];
   /** Set to name the passage of Docs for each lost item. */
@@ -78,23 +75,13 @@ const findNotable = ({ commands, checks, slips, diagnosis }: AttemptReview): num
   slips[0]?.command ??
   commands.length;
 
-/** One task saves one slip of each kind, so its command distinguishes several of the same kind. */
-function omitSlips({ slips, commands }: AttemptReview, noted: readonly SavedSlip[]): AttemptReview['slips'] {
-  const omitted = noted.map(({ kind, command: line }) => {
-    const own = slips.filter((slip) => slip.kind === (kind === 'machine' ? 'host' : kind));
-    return own.length === 1 ? own[0] : own.find(({ command }) => commands[command - 1]?.line === line);
-  });
-  return slips.filter((slip) => !omitted.includes(slip));
-}
-
-/** The rows above the panels, and the advice on the commands that they have not given. */
+/** The rows above the panels, and the advice on the commands. */
 function renderTop(app: App, content: TaskResultContent, review: AttemptReview | undefined) {
   const style = app.textStyle(app.size.columns - 4);
   const notes = content.renderNotes?.(style) ?? [];
   const shown = notes.slice(0, Math.floor(app.size.rows / 6));
-  const noted = shown.length === notes.length ? (content.listNotedSlips?.() ?? []) : [];
 
-  const advice: CommandAdvice = { slips: review ? omitSlips(review, noted) : [], shorter: review?.shorter ?? [] };
+  const advice: CommandAdvice = { slips: review?.slips ?? [], shorter: review?.shorter ?? [] };
   const summary = [...renderSummary(app, content.summary), ...renderSideEffects(review?.sideEffects, style), ...shown];
   return { summary, advice };
 }
