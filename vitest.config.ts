@@ -7,7 +7,7 @@ import { resolveToBundle } from './test/setup/bundle.ts';
 const root = fileURLToPath(new URL('.', import.meta.url));
 
 const tags = [
-  { name: 'nightly', description: 'Proofs that .ci/run leaves out. They run every night, and before a release.' },
+  { name: 'nightly', description: 'Proofs that .ci/run leaves out. They run before a release.' },
   { name: 'diagnoses', description: 'Comparisons with test/tasks/diagnoses/, which `npm run update` writes.' },
 ];
 

@@ -24,6 +24,8 @@ export const tasksDiagnosedInCi: readonly string[] = [
   // Saved output is produced again, and a typed list comes with the command that prints its names.
   'ts-pod-restart-events',
   'gen-packaging/discovery',
+  // Only a command that needs `-n` is blamed for lacking it.
+  'ca-helm-template-no-crds',
 ];
 
 export const diagnosisPathOf = (id: string): string => join(import.meta.dirname, 'diagnoses', `${id}.txt`);

@@ -1,4 +1,4 @@
-# Tiny tasks for sentences.proof.ts. A task passes if `read` prints what it does after the solution, or without `read`, if
+# Tiny tasks for sentences.test.ts. A task passes if `read` prints what it does after the solution, or without `read`, if
 # answer.txt is the same. A mistake is a script, or a text of the solution and its replacement.
 
 Service:
@@ -198,6 +198,15 @@ answer:
     one wrong line: [elm, oak]
     a long pipeline after clear: "clear; grep -i -e localhost -e loopback -e allnodes -e allrouters /etc/hosts | sort -r | head -1 | tr -s ' ' | cut -d' ' -f1 | cut -c1-3 > answer.txt"
     no match: grep elm /etc/hosts > answer.txt
+
+answer from a namespace:
+  task: Count the ConfigMaps in `kube-system`.
+  solution: kubectl get configmaps -n kube-system --no-headers | wc -l > answer.txt
+  mistakes:
+    no namespace: [-n kube-system, '']
+    no namespace in a variable: |
+      count=$(kubectl get configmaps --no-headers | wc -l)
+      echo $count > answer.txt
 
 file:
   solution: |

@@ -28,16 +28,19 @@ export interface Submission {
 
 /** A state has the key of the step that follows it. */
 function listEvents({ steps }: TypedWork, points: number): AttemptEvent[] {
-  const ofSteps = steps.flatMap(({ kind, line, shell, effects, hasFailed, at, loadBefore }, i): AttemptEvent[] => {
-    const event = { step: String(i), at };
-    const mayChange = loadBefore() !== undefined;
-    return [
-      { ...event, type: 'start', kind, line, shell, host: shell?.host },
-      ...(mayChange ? [{ ...event, type: 'change', before: i } as const] : []),
-      ...(effects ? [{ ...event, type: 'effects', effects } as const] : []),
-      { ...event, type: 'end', status: Number(hasFailed) },
-    ];
-  });
+  const ofSteps = steps.flatMap(
+    ({ kind, line, input, shell, effects, hasFailed, at, loadBefore }, i): AttemptEvent[] => {
+      const event = { step: String(i), at };
+      const mayChange = loadBefore() !== undefined;
+      return [
+        { ...event, type: 'start', kind, line, shell, host: shell?.host },
+        ...(input ? [{ ...event, type: 'input', name: '-', text: input } as const] : []),
+        ...(mayChange ? [{ ...event, type: 'change', before: i } as const] : []),
+        ...(effects ? [{ ...event, type: 'effects', effects } as const] : []),
+        { ...event, type: 'end', status: Number(hasFailed) },
+      ];
+    },
+  );
 
   const at = steps.at(-1)?.at ?? 0;
   return [

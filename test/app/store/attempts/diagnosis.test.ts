@@ -188,7 +188,7 @@ it("gives the cause of a rejected manifest, and a repair of the user's file", as
   const manifest = 'apiVersion: v1\\nkind: ConfigMap\\nmetadata:\\n  name: offers\\n  namespace:shop\\n';
   const fixture = await attempt([answer, `printf '${manifest}' > my.yaml`, 'kubectl apply -f my.yaml']);
   expect(readHints(fixture)).toMatchInlineSnapshot(`
-    "1 of 2: ConfigMap offers does not exist. Your \`kubectl apply -f my.yaml\` at 0:00 failed. A key needs a colon after it, and a space before its value. Write \`namespace: shop\`. Look at my.yaml, line 5.
+    "1 of 2: Your \`kubectl apply -f my.yaml\` at 0:00 failed. A key needs a colon after it, and a space before its value. Write \`namespace: shop\`. Look at my.yaml, line 5.
     2 of 2: \`\`\`
     vim my.yaml
     \`\`\`

@@ -143,15 +143,14 @@ it('blames the patch file of an overlay for the name of its container', () => {
 
 it.each([{ tag: '1.29' }, { limit: '69Mi' }, { target: 'p-press' }])(
   'blames no correct line of an overlay with %o',
-  { tags: ['nightly'] },
   (mistake) => {
     expectMasked(diagnoseOverlay(mistake)).toMatchSnapshot();
   },
 );
 
 it('has a case for every sentence', () => {
-  const snapshots = ['sentences', 'routes', 'ownChanges'].map((name) =>
-    readFile(`__snapshots__/${name}.proof.ts.snap`),
+  const snapshots = ['sentences.test', 'routes.proof', 'ownChanges.proof'].map((name) =>
+    readFile(`__snapshots__/${name}.ts.snap`),
   );
   const produced = new Set(
     snapshots

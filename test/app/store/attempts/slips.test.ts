@@ -157,15 +157,13 @@ it.each(['anew', 'reboot', 'allowed', 'unapplied', 'error', 'unverified', 'omitt
   },
 );
 
-it('names a repaired and a recurring slip, and then that it has stopped', async () => {
+it('names a recurring slip, and then that it has stopped', async () => {
   const learner = new Learner();
   expect(await learner.answer(work.namespace)).toBe('');
   expect(await learner.answer(work.namespace)).toBe('Wrong namespace, for the second time.');
   learner.grade();
   await learner.fixture.type(create);
-  expect(learner.grade()).toBe(
-    'You repaired: Wrong namespace, for the second time. ConfigMap offers was in namespace default, but it belongs in shop.',
-  );
+  expect(learner.grade()).toBe('');
   expect(slipFields(learner.session.progress.view().slips)).toMatchObject([
     {
       kind: 'namespace',
@@ -188,11 +186,11 @@ it('saves nothing for a slip that was repaired unasked, for unfinished work, or 
   expect(learner.saved).toEqual([]);
 });
 
-it('saves a slip that a hint has found, and names a repaired mistake that is no slip', async () => {
+it('saves a slip that a hint has found, but no other mistake', async () => {
   const learner = new Learner();
   await learner.answer({ lab: unstated, lines: [`${create} --from-literal=size=small`] });
   await learner.fixture.type('k delete cm offers -n shop', createSize);
-  expect(learner.grade()).toBe('You repaired: ConfigMap offers had `size: small` under `data`.');
+  expect(learner.grade()).toBe('');
   await learner.begin(work.name);
   learner.session.hint();
   expect(learner.saved).toEqual([expect.stringMatching(/^name, 50: k create cm offer -n shop /)]);

@@ -117,7 +117,7 @@ it.each([
   expectMasked(describeDiagnosis(unscripted, script)).toMatchSnapshot();
 });
 
-it('names a wrong namespace in an incident', { tags: ['nightly'] }, () => {
+it('names a wrong namespace in an incident', () => {
   const lab = createIncidentWith('service-target-port');
   const script = `kubectl get services -n ${lab.namespace} -o yaml > services.yaml
 kubectl delete -f services.yaml

@@ -1,0 +1,370 @@
+// Tests that the result and the hints are about the user's real mistake, with commands that are typed in a terminal.
+import { describe, expect, it } from 'vitest';
+import { readLab } from '#app/content/labs.ts';
+import { loadTranslations } from '#app/content/translations.ts';
+import { formatPhrases } from '#practice/diagnosis/phrases.ts';
+import type { Lab } from '#practice/labs/index.ts';
+import { listResultHints } from '#practice/session/hints/result.ts';
+import { formatWholeHint } from '../../../practice/session/hints/format.ts';
+import { AttemptFixture } from './fixture.ts';
+import { reviewLabs } from './reviewLab.ts';
+
+const words = loadTranslations('en');
+const offers = reviewLabs[0] as Lab;
+const maskTimes = (text: string): string => text.replace(/\d:\d\d/g, '0:00');
+
+const hasObject = (resource: string, name: string, that = 'true') => ({
+  ...{ kind: 'object', resource, namespace: 'shop', name },
+  conditions: [{ that, expect: 'the required value' }],
+});
+const hasOutput = (host: string, run: string, output: string) => ({
+  ...{ kind: 'host', host, run: { read: run } },
+  conditions: [{ that: `read.stdout.contains("${output}")`, expect: output }],
+});
+const hasAnswer = (answer: string) => ({
+  ...{ kind: 'file', path: 'answer.txt', as: 'text' },
+  conditions: [{ that: `value == "${answer}"`, expect: 'the answer' }],
+});
+
+type Item = [text: string, solution: string, check: object];
+
+/** The items have equal weights. */
+const defineLab = (items: readonly Item[], more: Partial<Lab> = {}): Lab => ({
+  ...offers,
+  task: `**Task**\n\n${items.map(([text], i) => `${i + 1}. ${text}`).join('\n')}\n`,
+  namespace: 'shop',
+  skills: ['configmaps'],
+  solution: `${items.map(([, solution]) => solution).join('\n')}\n`,
+  checks: items.map(([, , check], i) => ({
+    ...{ id: `item-${i + 1}`, kind: 'object', title: `Item ${i + 1} is done`, weight: 100 / items.length },
+    ...{ items: [i + 1], ...check },
+  })),
+  ...more,
+});
+
+/** Submits the lines as a test. */
+async function submit(lab: Lab, ...lines: string[]) {
+  const user = new AttemptFixture([lab]);
+  const { session, store } = user;
+  session.startTest(lab.id);
+  await user.type(...lines);
+  const { diagnosis } = session.reviews.addDiagnosis(session.submit());
+
+  const readHint = (): string => {
+    const hint = session.hint(words);
+    return maskTimes(`${hint.number} of ${hint.of}: ${formatWholeHint(hint).replaceAll('\n\n', '\n')}`);
+  };
+  return {
+    ...{ user, session, store, diagnosis, readHint },
+    text: maskTimes(formatPhrases(diagnosis?.what ?? [], words)),
+    slips: (store.readProgress().attempts[0]?.slips ?? []).map(({ kind, points }) => `${kind} ${points}`),
+    readHints: (): string => [...new Set([readHint(), readHint(), readHint()])].join('\n'),
+    listLosses: () => session.progress.overview().losses.map(({ next }) => next),
+  };
+}
+
+const readPrice = "kubectl get configmap prices -n shop -o jsonpath='{.data.apple}'";
+const price: Item = [
+  'Write the price of `apple` in namespace `shop` to `answer.txt`.',
+  `${readPrice} > answer.txt`,
+  hasAnswer('3'),
+];
+const createOffers = 'kubectl create configmap offers -n shop --from-literal=size=large';
+const isLarge = hasObject('configmaps', 'offers', 'object.data.size == "large"');
+const stated: Item = ['Create the ConfigMap `offers` in `shop`, with `size` set to `large`.', createOffers, isLarge];
+const unstated: Item = ['Create the ConfigMap `offers` in `shop`, with the greatest `size`.', createOffers, isLarge];
+const createAccount = 'kubectl create serviceaccount till -n shop';
+const account: Item = [
+  'Create the ServiceAccount `till` in `shop`.',
+  createAccount,
+  hasObject('serviceaccounts', 'till'),
+];
+const setSwappiness = 'ssh node01 sudo sysctl -w vm.swappiness=7';
+const kernel: Item = [
+  'On `node01`, set `vm.swappiness` to `7`.',
+  setSwappiness,
+  hasOutput('node01', 'sysctl vm.swappiness', '= 7'),
+];
+
+const addRepository = 'helm repo add lab http://charts.lab:8080';
+const install = 'helm install keeper lab/keeper --version 0.6.2 -n shop --set replicaCount=2';
+const chart: Item = [
+  'In `shop`, install version `0.6.2` of `keeper` from `http://charts.lab:8080` as `keeper`, with `replicaCount` set to `2`.',
+  `${addRepository}\n${install}`,
+  hasObject('secrets', 'sh.helm.release.v1.keeper.v1'),
+];
+
+describe('a missing -n', () => {
+  const count: Item = [
+    'Write the number of ConfigMaps in `shop` to `answer.txt`.',
+    'kubectl get configmaps -n shop -o name | wc -l > answer.txt',
+    hasAnswer('2'),
+  ];
+  const pipeline: Item = [price[0], `${readPrice} | tee answer.txt`, price[2]];
+  const upgrade: Item = [
+    'Upgrade the release `keeper` in `shop`.',
+    `${addRepository} && helm upgrade keeper lab/keeper --version 0.6.2 -n shop --reuse-values`,
+    hasObject('secrets', 'sh.helm.release.v1.keeper.v2'),
+  ];
+
+  it.each([
+    ['a saved output', price, []],
+    ['a pipeline that succeeds', pipeline, []],
+    ['a list, which does not fail', count, []],
+    ['an upgrade of a release', upgrade, [`ssh base '${addRepository} && ${install}'`]],
+  ])('is a slip in %s, and the first hint corrects it', async (_, item, prepare) => {
+    const lab = defineLab([item], { prepare: [...offers.prepare, ...prepare] });
+    const { slips, listLosses, readHint } = await submit(lab, item[1].replace(' -n shop', ''));
+
+    expect([slips, listLosses()]).toEqual([['namespace 100'], []]);
+    expect(readHint()).toMatchSnapshot();
+  });
+
+  it('is a slip in a task that hides its fault', async () => {
+    const patch = `kubectl patch configmap prices -n shop -p '{"data":{"apple":"4"}}'`;
+    const item: Item = [
+      'Repair the prices in `shop`.',
+      patch,
+      hasObject('configmaps', 'prices', 'object.data.apple == "4"'),
+    ];
+
+    expect((await submit(defineLab([item], { hidesFault: true }), patch.replace(' -n shop', ''))).slips).toEqual([
+      'namespace 100',
+    ]);
+  });
+
+  it('is still saved after an earlier mistake, which is all that the diagnosis names', async () => {
+    const lab = defineLab([unstated, account]);
+    const { diagnosis, slips } = await submit(
+      lab,
+      createOffers.replace('large', 'small'),
+      createAccount.replace(' -n shop', ''),
+    );
+
+    expect([diagnosis?.command, diagnosis?.gap?.check, slips]).toEqual([1, 'item-1', ['namespace 50']]);
+  });
+});
+
+describe('a failed command', () => {
+  it.each([
+    ['a file that does not exist', 'kubectl apply -f notes.yaml'],
+    ['a broken manifest of another kind', `printf 'kind: Secret\\n data: [' > notes.yaml; kubectl apply -f notes.yaml`],
+    ['a command without a name', 'kubectl create configmap --from-literal=a=b'],
+  ])('is not named for an object that it would not have written: %s', async (_, line) => {
+    const { text } = await submit(defineLab([stated, account]), createOffers, line);
+
+    expect(text).toBe('Continue with item 2. ServiceAccount till does not exist.');
+  });
+
+  it('is named together with what it would have written', async () => {
+    const remove = 'ssh node01 sudo apt-get remove -y --allow-change-held-packages kubectl';
+    const tool: Item = [
+      'On `node01`, remove `kubectl`.',
+      remove,
+      hasOutput('node01', 'ls /usr/bin | grep -cx kubectl', '0'),
+    ];
+    const { text } = await submit(defineLab([kernel, tool]), remove.replace(' --allow-change-held-packages', ''));
+
+    expect(text).toMatchSnapshot();
+  });
+
+  it('is all that the hints are about while its manifest cannot be parsed', async () => {
+    const manifest =
+      "printf '%s\\n' 'apiVersion: v1' 'kind: ConfigMap' 'metadata:' '  name: offers' 'data:' '  size: small' > offers.yaml";
+    const apply = 'kubectl apply -n shop -f offers.yaml';
+    const lines = [manifest, apply, "sed -i s/small/large/ offers.yaml; echo ' color: red' >> offers.yaml", apply];
+
+    expect((await submit(defineLab([account, unstated]), ...lines)).readHints()).toMatchSnapshot();
+  });
+
+  it('is corrected at once if it ran on the wrong host', async () => {
+    const copy = 'sudo cp /var/lib/kubelet/config.yaml /opt/kubelet.yaml';
+    const item: Item = [
+      'On `node01`, copy `/var/lib/kubelet/config.yaml` to `/opt/kubelet.yaml`.',
+      `ssh node01 ${copy}`,
+      hasOutput('node01', 'ls /opt', 'kubelet.yaml'),
+    ];
+
+    expect((await submit(defineLab([item], { profile: 'standard' }), copy)).readHints()).toMatchSnapshot();
+  });
+
+  it('is corrected together with the commands that complete its item', async () => {
+    const { readHints } = await submit(defineLab([chart, account]), addRepository.replace('repo', 'rpeo'));
+
+    expect(readHints()).toMatchSnapshot();
+  });
+
+  it('has its place as the way, in a task without written hints', async () => {
+    const { readHints } = await submit(defineLab([chart], { hints: [] }), install.replace('lab/', ''));
+
+    expect(readHints()).toMatchSnapshot();
+  });
+});
+
+describe('the cost of a slip', () => {
+  const holdKubelet = 'ssh node01 sudo apt-mark unhold kubelet';
+  const hold: Item = [
+    'On `node01`, release the hold on `kubelet`.',
+    holdKubelet,
+    hasOutput('node01', 'apt-mark showhold | grep -c kubelet', '0'),
+  ];
+  const setLabel = 'kubectl label node node01 disk=fast';
+  const label: Item = [
+    'Add the label `disk=fast` to `node01`.',
+    setLabel,
+    hasOutput('controlplane', 'kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes -l disk=fast', 'node01'),
+  ];
+  const addLabel = 'kubectl label configmap offers -n shop tier=front';
+  const labeled: Item = [
+    'Add the label `tier=front` to it.',
+    addLabel,
+    hasObject('configmaps', 'offers', 'has(object.metadata.labels)'),
+  ];
+  const keep: Item = [
+    'Leave `prices` as it is.',
+    '',
+    { kind: 'unchanged', resource: 'configmaps', namespace: 'shop', name: 'prices' },
+  ];
+  const onOtherHost = (line: string): string => line.replace('node01', 'controlplane');
+  const inDefault = (line: string): string => line.replace(' -n shop', '');
+
+  it.each<[string, Item[], string[]]>([
+    ['a setting on another host', [kernel, account], [onOtherHost(setSwappiness), inDefault(createAccount)]],
+    ['a package on another host', [account, hold], [inDefault(createAccount), onOtherHost(holdKubelet)]],
+    ['a label on another node', [label, account], [onOtherHost(setLabel)]],
+    ['a command that has failed because of it', [stated, labeled], [inDefault(createOffers), addLabel]],
+    [
+      'a deletion, which no edit undoes',
+      [account, keep],
+      [inDefault(createAccount), 'kubectl delete configmap prices -n shop'],
+    ],
+    ['a release in another namespace', [chart], [addRepository, inDefault(install)]],
+    ['such a release without a value', [chart], [addRepository, inDefault(install).replace(/ --set .*/, '')]],
+  ])('is measured with %s', async (_, items, lines) => {
+    const { slips, listLosses } = await submit(defineLab(items), ...lines);
+
+    expect({ slips, losses: listLosses().length }).toMatchSnapshot();
+  });
+
+  it('is not charged for the command that shows a gap, or for an item that is left out beside one', async () => {
+    const grant = 'kubectl create rolebinding ana -n shop --user=ana --clusterrole';
+    const rule = (verb: string) => [{ verbs: [verb], resources: ['pods'], namespace: 'shop' }];
+    const reader: Item = [
+      'Let `ana` only read in `shop`.',
+      `${grant}=view`,
+      { kind: 'authz', user: 'ana', allow: rule('get'), deny: rule('delete') },
+    ];
+    const tooWide = await submit(defineLab([reader]), `${grant}=edit`);
+    const leftOut = await submit(
+      defineLab([
+        account,
+        [
+          'Make it safe.',
+          `kubectl patch sa till -n shop -p 'automountServiceAccountToken: false'`,
+          hasObject('serviceaccounts', 'till', 'has(object.automountServiceAccountToken)'),
+        ],
+      ]),
+      createAccount,
+    );
+
+    expect([tooWide, leftOut].map(({ diagnosis, slips }) => [diagnosis?.gap !== undefined, slips])).toEqual([
+      [true, []],
+      [true, []],
+    ]);
+  });
+
+  it('is added to those of a test whose diagnosis has ended', async () => {
+    const { user, session, store } = await submit(defineLab([stated, account]), inDefault(createOffers));
+    await user.type(createOffers, createAccount.replace('till', 'tlil'));
+    session.reviews.addDiagnosis(session.check());
+
+    expect(store.readProgress().attempts.map(({ slips = [] }) => slips.map(({ kind }) => kind))).toMatchSnapshot();
+  });
+});
+
+describe('the hints after a result', () => {
+  const hints = ['Sizes have an order.', 'The greatest size is `large`.'];
+  const lab = defineLab([unstated], { hints });
+  const createSmall = createOffers.replace('large', 'small');
+
+  it('continue after its text, skip none, and count only those that follow', async () => {
+    const { session, diagnosis, readHints } = await submit(lab, createSmall);
+    const [first] = listResultHints(diagnosis ?? expect.unreachable(), words);
+    session.reviews.recordHintsOfResult(first?.ids ?? []);
+
+    expect(session.opened().hintsUsed).toBe(0);
+    expect(readHints()).toMatchSnapshot();
+    expect(session.opened().hintsUsed).toBe(2);
+  });
+
+  it('count going back as the repair of the test, until it is solved', async () => {
+    const { user, session, store, listLosses } = await submit(lab, createSmall);
+    const test = session.reviews.resolve(undefined);
+    user.wait(60);
+    session.reviews.retry(test, 1);
+    await user.type(createSmall);
+    session.reviews.retry(session.reviews.resolve(undefined), 1);
+    expect([session.opened().kind, listLosses()]).toEqual(['retriedTest', ['repair']]);
+
+    await user.type(createOffers);
+    session.check();
+    expect(store.readProgress().attempts.map(({ points }) => points)).toEqual([0, 100]);
+    expect(listLosses()).toEqual(['retest']);
+
+    session.reviews.retry(test, 1);
+    expect(session.opened().kind).toBe('retry');
+  });
+
+  it('do not give the answer away before they advise going back', async () => {
+    const restore = readLab('ca-etcd-snapshot-restore') as Lab;
+    const line =
+      'ssh controlplane "sudo mv /var/lib/etcd /var/lib/etcd.old && sudo etcdutl snapshot restore /srv/backup/nightly.db --data-dir /var/lib/etcd"';
+    const user = new AttemptFixture([restore]);
+    user.session.start(restore.id);
+    await user.type(line);
+    const read = [1, 2, 3].map(() => user.session.hint(words));
+
+    expect(restore.hints.filter((hint) => read.some(({ text }) => text.includes(hint)))).toEqual(
+      restore.hints.slice(0, 1),
+    );
+    expect(read.at(-1)?.repair?.[0]?.retry).toBeDefined();
+  });
+
+  it('leave out a written hint about a field that is already repaired', async () => {
+    const patch = (json: string): string => `kubectl patch configmap prices -n shop -p '${json}'`;
+    const item: Item = [
+      'Correct the prices in `shop`.',
+      patch('{"data":{"apple":"4","melon":"7"}}'),
+      hasObject('configmaps', 'prices', 'object.data == {"apple": "4", "melon": "7"}'),
+    ];
+    const lab = defineLab([item], { hints: ['Change `apple`.', 'Add `melon`.'] });
+    const { readHints } = await submit(lab, patch('{"data":{"apple":"4"}}'));
+
+    expect(readHints().match(/(Change|Add) `\w+`/g)).toEqual(['Add `melon`']);
+  });
+});
+
+it('cuts a long value around its difference', async () => {
+  const command = `sh -c 'while true; do date; echo ${'waiting for the next order, '.repeat(4)}; sleep 5; done`;
+  const create = (end: string): string =>
+    `kubectl create configmap offers -n shop --from-literal=run="${command}${end}'"`;
+  const item: Item = [
+    'Create `offers` in `shop`.',
+    create(''),
+    hasObject('configmaps', 'offers', `object.data.run.endsWith("done'")`),
+  ];
+
+  expect((await submit(defineLab([item]), create(' > /tmp/out'))).text).toMatchSnapshot();
+});
+
+it.each([
+  ['an alias', "alias ka='kubectl apply -f'", 'ka offers.yaml'],
+  ['a variable', 'F=offers.yaml', 'k apply -f $F'],
+])('finds the line of a manifest that was applied with %s', async (_, definition, line) => {
+  const manifest =
+    "printf '%s\\n' 'apiVersion: v1' 'kind: ConfigMap' 'metadata:' '  name: offers' 'dtaa: {}' > offers.yaml";
+
+  expect((await submit(defineLab([stated]), definition, manifest, line)).text).toMatch(
+    / Look at offers\.yaml, line 5\.$/,
+  );
+});
