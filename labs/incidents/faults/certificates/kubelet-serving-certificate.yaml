@@ -12,7 +12,8 @@ inject:
       echo 'serverTLSBootstrap: true' >> /var/lib/kubelet/config.yaml
       systemctl restart kubelet
 evidence:
-  run: kubectl get csr
+  # The request stays pending if the user removes the setting instead.
+  run: ssh __NODE__ sudo grep 'serverTLSBootstrap.*true' /var/lib/kubelet/config.yaml && kubectl get csr
   pattern: kubelet-serving .* Pending$
 investigation: |
   # Look for a certificate request
