@@ -17,6 +17,7 @@ const cases: Record<string, string[]> = {
     `jq '.[0].n.x // 1' pods.json`,
     `echo 'n: a' | yq '.n.x // 1'`,
     'jq --stream . pods.json; echo $?',
+    'seq 2 | while read n; do jq -Mn $n; done; seq 2 | jq -Mnc [inputs]',
   ],
   getopt: ['getopt ab: -a; echo $?'],
   'large files on a host': [

@@ -12,7 +12,7 @@ import { JqInterpreter, JqOutOfMemory } from './interpreter.ts';
 import { formatJqJson, JqJsonError, JqJsonReader } from './json.ts';
 import { JqSyntaxError } from './lexer.ts';
 import { getJqLibrary } from './library.ts';
-import { checkNames } from './names.ts';
+import { callsInput, checkNames } from './names.ts';
 import { JqHalt } from './native.ts';
 import { type JqOptions, JqUnsimulatedOption, JqUsageError, parseJqOptions, usage } from './options.ts';
 import { parseJqProgram } from './parser.ts';
@@ -82,12 +82,11 @@ class Inputs {
 
 function* readInputs(
   call: CommandCall,
-  { files, isNull }: JqOptions,
+  { files }: JqOptions,
 ): ShellProgram<{ texts: { name: JqValue; text: string }[]; status: number }> {
   const texts: { name: JqValue; text: string }[] = [];
   let status = 0;
-  if (files.length === 0 && !(isNull && call.input.terminal))
-    texts.push({ name: null, text: yield* readAll(call.input) });
+  if (files.length === 0) texts.push({ name: null, text: yield* readAll(call.input) });
   for (const name of files) {
     try {
       texts.push({ name, text: name === '-' ? yield* readAll(call.input) : call.shell.readFile(name) });
@@ -168,7 +167,9 @@ function* run(call: CommandCall, settings: JqOptions): ShellProgram<number> {
   );
 
   checkNames(program, new Set([...knownNames(), ...[...variables.keys()].map((name) => `$${name}`)]));
-  const { texts, status } = yield* readInputs(call, settings);
+  // With -n, the rest of a piped script or of a loop's input must stay unread.
+  const hasInput = !settings.isNull || callsInput(program);
+  const { texts, status } = hasInput ? yield* readInputs(call, settings) : { texts: [], status: 0 };
   const inputs = new Inputs(call, texts, settings.isRaw);
   const host: JqHost = {
     input: () => inputs.next(),

@@ -55,3 +55,10 @@ export function checkNames(node: unknown, known: ReadonlySet<string>): void {
 
   for (const value of Object.values(one)) checkNames(value, known);
 }
+
+export function callsInput(node: unknown): boolean {
+  if (typeof node !== 'object' || node === null) return false;
+
+  const one = node as JqNode;
+  return (one.type === 'call' && ['input', 'inputs'].includes(one.name)) || Object.values(one).some(callsInput);
+}
