@@ -35,6 +35,18 @@ it.each([
   expect(gradeAfter(drawTask('gen-rbac', 197280), `printf '%s\\n' ${names} > accounts.txt`).points).toBe(points);
 });
 
+it.each([
+  ['limits', true],
+  ['limit', false],
+  ['requests', false],
+])('takes resources.%s.memory in a rendered chart as its limit: %s', (key, passed) => {
+  const values = `--set podLabels.team=analytics,resources.${key}.memory=128Mi`;
+  const script = `helm template ratings kiosk --repo http://charts.lab:8080 --version 0.9.1 -n prairie ${values} > ratings.yaml`;
+  const { results } = gradeAfter(drawTask('gen-packaging', 30414), script);
+
+  expect(results.find(({ title }) => title.includes('memory limit'))?.passed).toBe(passed);
+});
+
 it('limits a policy that opens all egress', () => {
   const create = (name: string, spec: string): string =>
     `echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: ${name}}, spec: {podSelector: {}, ${spec}}}' | sed '1i ---' | kubectl create -n cobalt -f -`;

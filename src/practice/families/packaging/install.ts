@@ -280,11 +280,15 @@ function listRenderConditions(release: HelmRelease): Record<'chart' | 'values' |
   const { name, namespace, chart, version, values } = release;
   const unquoted = `value.map(l, (l.startsWith("- ") ? l.substring(2) : l).replace('"', ""))`;
   const lines = normalizeMemoryLimit(unquoted, 'memory: ', values);
-  const expectLine = (line: string, expect: string): CheckCondition => ({
-    that: `"${line}" in ${lines}`,
-    expect,
-    found: `(${lines}.filter(l, l.startsWith("${line.replace(/ .*/, '')}")) + ["it is not set"])[0]`,
-  });
+  const expectLine = (line: string, expect: string): CheckCondition => {
+    // The same line under `requests` or a misspelled key sets no limit.
+    const among = line.startsWith('memory: ') ? `("limits:" in value ? ${lines} : [])` : lines;
+    return {
+      that: `"${line}" in ${among}`,
+      expect,
+      found: `(${among}.filter(l, l.startsWith("${line.replace(/ .*/, '')}")) + ["it is not set"])[0]`,
+    };
+  };
   const allowed = JSON.stringify(listDefaultLines(release));
   const ownKeys = JSON.stringify(values.map(({ line }) => line.replace(/ .*/, '')));
   const isDefaultImage = `l.replace("image: docker.io/nginx:", "app.kubernetes.io/version: ") in ${unquoted}`;

@@ -97,14 +97,15 @@ function planNarrowing({ namespace, subject, peer, accesses, source, name }: Nar
   return { role, own, objects, grant, unbind, shortcut: shortcuts[source] };
 }
 
-const narrowingReasons: Record<NarrowingSpec['source'], string> = {
-  'own-role': 'The Role allows every verb. No other subject is bound to it, so you can edit it.',
-  'shared-role': 'The Role allows every verb, but another subject is bound to it too. Bind a new Role instead.',
+/** The Role is named, because the user may have created another one by the time of a hint. */
+const listNarrowingReasons = (name: string): Record<NarrowingSpec['source'], string> => ({
+  'own-role': `The given Role \`${name}\` allows every verb. No other subject is bound to it, so you can edit it.`,
+  'shared-role': `The given Role \`${name}\` allows every verb, but another subject is bound to it too. Bind a new Role instead.`,
   'shared-binding': 'The RoleBinding also has another subject. Remove only this one, and bind a new Role to it.',
   'cluster-binding':
     'The rules are correct, but a ClusterRoleBinding grants them in every namespace. Use a RoleBinding.',
   'default-role': 'The RoleBinding grants `cluster-admin` in the namespace. Its `roleRef` is immutable, so replace it.',
-};
+});
 
 function createNarrowingChecks({ namespace, subject, accesses, source }: NarrowingSpec): TaskCheck[] {
   const common = { kind: 'authz', ...identityOf(subject) } as const;
@@ -150,7 +151,7 @@ function solveNarrowing(spec: NarrowingSpec): string {
       'Check both kinds, in all namespaces. `-o wide` adds the subjects.',
     ),
     showBindings(subject),
-    stepComment('Read the rules of its role', narrowingReasons[source]),
+    stepComment('Read the rules of its role', listNarrowingReasons(role.name)[source]),
     showRules(role),
     source === 'own-role' && stepComment('List only the required verbs'),
     isClusterWide && stepComment('Replace the ClusterRoleBinding with a RoleBinding'),
@@ -211,7 +212,7 @@ export const narrowGoal = defineGoal<NarrowingSpec>({
         constraints: ['Do not change the permissions of any other subject.'],
       },
       minPoints: [requireToPass('allowed-*')],
-      hints: [`${hintCanI(subject, namespace)} ${findBindings}`, narrowingReasons[source]],
+      hints: [`${hintCanI(subject, namespace)} ${findBindings}`, listNarrowingReasons(role.name)[source]],
       checks: createNarrowingChecks(spec),
       solution: solveNarrowing(spec),
       also: [shortcut !== undefined && taskScript('new-role', 'Replaces the binding with one to a new Role.', replace)],
