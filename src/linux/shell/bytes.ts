@@ -10,10 +10,11 @@ export function fromBytes(bytes: Uint8Array): string {
   return parseDatabaseFile(latin) ? latin : asText(bytes);
 }
 
-const ascii = /^[\x00-\x7f]*$/;
+export const isAscii = (text: string): boolean => !/[^\x00-\x7f]/.test(text);
+
 /** For a database file, returns the simulated size, which exceeds the stored text. */
 export const byteLength = (text: string): number =>
-  ascii.test(text) ? text.length : (databaseFileSize(text) ?? toBytes(text).length);
+  isAscii(text) ? text.length : (databaseFileSize(text) ?? toBytes(text).length);
 
 /** Counts code points, so a surrogate pair counts once. Works for strings of any length. */
 export function characterCount(text: string): number {

@@ -1,5 +1,6 @@
 // Tests the tools that avoid copying a large input, and must still give the same results.
-import { expect, it } from 'vitest';
+import { setFlagsFromString } from 'node:v8';
+import { expect, it, onTestFinished } from 'vitest';
 import { Terminal } from './terminal.ts';
 
 // The results are those of the real jq.
@@ -48,6 +49,9 @@ it.each(['reduce range(1e5) as $i (0; . + $i)', '[range(1e5) | [.]] | add | leng
 );
 
 it.each(['base64', 'base32'])('%s decodes 4 MB, and stops at invalid input', async (tool) => {
+  // In a long-running process, V8 stops optimizing regular expressions, and a long match then overflows the stack.
+  setFlagsFromString('--no-regexp-optimization');
+  onTestFinished(() => setFlagsFromString('--regexp-optimization'));
   const terminal = new Terminal({ large: 'abcdefghi\n'.repeat(400_000) });
   expect(await terminal.type(`{ ${tool} large; echo '!'; } | ${tool} -d | cmp - large`)).toEqual({
     stdout: '',

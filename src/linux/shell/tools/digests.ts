@@ -29,7 +29,7 @@ function findValidPrefix(text: string, groups: RegExp): string {
 const base64: Codec = {
   encode: (bytes) => Buffer.from(bytes).toString('base64'),
   // The input may be several concatenated strings, each with its padding.
-  decode: (text) => Buffer.concat((text.match(/[^=]+=*/g) ?? []).map((part) => Buffer.from(part, 'base64'))),
+  decode: (text) => Buffer.concat(text.split(/=+/).map((part) => Buffer.from(part, 'base64'))),
   groups: /(?:[A-Za-z0-9+/]{4}|[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=){1,1000}/y,
 };
 

@@ -1,5 +1,6 @@
 // The `file` command: identifies the type of a file from its contents.
 import { parseExecutableName } from '../../host/index.ts';
+import { isAscii } from '../bytes.ts';
 import { type CommandCall, FileError, type FileInfo, type ShellCommand } from '../machine.ts';
 import { defineSyncTool } from './tool.ts';
 
@@ -13,7 +14,7 @@ function detectFileType(text: string): string {
     return 'ELF 64-bit LSB pie executable, x86-64, version 1 (SYSV), dynamically linked, interpreter /lib64/ld-linux-x86-64.so.2, for GNU/Linux 3.2.0, stripped';
 
   const shebang = /^#!\s*(\S+)(?:\s+(\S+))?/.exec(text);
-  const characters = /^[\x00-\x7f]*$/.test(text) ? 'ASCII text' : 'Unicode text, UTF-8 text';
+  const characters = isAscii(text) ? 'ASCII text' : 'Unicode text, UTF-8 text';
   if (shebang)
     return `${/bash/.test(shebang[0]) ? 'Bourne-Again shell' : /sh$/.test(shebang[0]) ? 'POSIX shell' : `a ${shebang[1]}${shebang[2] ? ` ${shebang[2]}` : ''}`} script, ${characters} executable`;
   if (text.startsWith('-----BEGIN CERTIFICATE-----')) return 'PEM certificate';
