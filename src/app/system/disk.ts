@@ -16,7 +16,7 @@ export const isUnwritable = (error: unknown): error is DiskError =>
 
 /** Whether a write failed for lack of space. Accepts an error of Node.js or a DiskError. */
 export const isDiskFull = (error: unknown): boolean =>
-  ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(errorCode(error instanceof DiskError ? error.cause : error) ?? '');
+  error instanceof DiskError ? isDiskFull(error.cause) : ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(errorCode(error) ?? '');
 
 /**
  * Returns the directory to chown if the path or an ancestor belongs to another user while its parent belongs to the

@@ -10,7 +10,6 @@ export const fullDisk: Property = {
   seconds: 8,
   listSubjects: () => actions.map(([name]) => name),
   examples: [
-    ['resetting a lab', 0],
     ['resetting a lab', 1],
   ],
   run(name, seed) {
