@@ -88,8 +88,9 @@ describe('a large copy from a device', () => {
   });
 
   it('keeps what the file already contains', () => {
-    const line = 'echo first > /tmp/f; head -c 5M /dev/zero >> /tmp/f; head -n 1 /tmp/f; stat -c %s /tmp/f';
-    expect(runScriptOnHost(createCluster(), 'base', line).stdout).toBe('first\n5242886\n');
+    const line =
+      'echo first > /tmp/f; head -c 5M /dev/zero >> /tmp/f; stat -c %s /tmp/f; truncate -s 6 /tmp/f; cat /tmp/f';
+    expect(runScriptOnHost(createCluster(), 'base', line).stdout).toBe('5242886\nfirst\n');
   });
 
   it('fails when the disk is full', () => {
