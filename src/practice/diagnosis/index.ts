@@ -69,8 +69,12 @@ function explainFailures(
   const unapplied = tryWithinBudget(() =>
     explainUnapplied(verifier, context.work, context.comparison.reference, isQuick),
   );
-  const direct = unapplied ?? tryWithinBudget(() => explainMissingNamespace(verifier, context));
-  if (direct) return direct;
+  if (unapplied) return unapplied;
+
+  const unscoped = tryWithinBudget(() => explainMissingNamespace(verifier, context));
+  // The corrected line can end in a command that fails, such as a `grep` without a match.
+  if (unscoped)
+    return { ...unscoped, typeRepair: () => unscoped.typeRepair?.() ?? typeCommands(verifier, context, results) };
 
   const search = new RepairSearch(verifier, context, results);
   const repair = tryWithinBudget(() => search.find());
