@@ -57,15 +57,17 @@ describe('a host', () => {
 });
 
 describe('the kubelet', () => {
-  it('creates no sandbox without the default resolver file', async () => {
+  it('creates no sandbox without its resolver file', async () => {
     const { run } = await openRootSession();
-    await run(`ssh node01 mv /etc/resolv.conf /root/; ${runOnNode}; sleep 30`);
+    await run(`ssh node01 mv /run/systemd/resolve/resolv.conf /root/; ${runOnNode}; sleep 30`);
     expect(
       await run(
         `kubectl get events --field-selector reason=FailedCreatePodSandBox -o jsonpath='{.items[0].message}'; echo`,
       ),
-    ).toBe('Failed to create pod sandbox: open /etc/resolv.conf: no such file or directory\n');
-    expect(await run(`ssh node01 mv /root/resolv.conf /etc/; sleep 60; ${statusOfPod}`)).toBe('Running\n');
+    ).toBe('Failed to create pod sandbox: open /run/systemd/resolve/resolv.conf: no such file or directory\n');
+    expect(await run(`ssh node01 mv /root/resolv.conf /run/systemd/resolve/; sleep 60; ${statusOfPod}`)).toBe(
+      'Running\n',
+    );
   });
 
   it('counts the Pods from before its restart against maxPods', async () => {

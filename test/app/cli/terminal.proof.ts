@@ -104,7 +104,7 @@ describe.each(shells)('$shell', ({ shell, file, prompt, setup }) => {
     await expectCompletions(openTerminal(home, [shell, '-i']), '>', {
       'cka-lab sol': 'ution',
       'cka-lab start ca-rbac-sa-d': 'eployer',
-      'cka-lab labs --diff': 'iculty',
+      'cka-lab labs --lev': 'el',
       'cka-lab labs --state=so': 'lved',
       'cka-lab progress import back': 'up.json',
     });

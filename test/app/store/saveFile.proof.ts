@@ -13,14 +13,13 @@ import { labHome, userHomeDirectory } from '#app/system/home.ts';
 import { waitUntil } from '../../until.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'store-'));
-const program = join(folder, 'counter.mjs');
+const program = join(folder, 'counter.cjs');
 
 beforeAll(() => {
   buildSync({
     entryPoints: [join(import.meta.dirname, 'fakeClusterProgram.ts')],
     bundle: true,
     platform: 'node',
-    format: 'esm',
     outfile: program,
   });
 });

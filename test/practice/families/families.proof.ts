@@ -28,7 +28,11 @@ function loadAsDirectory({
 }: Lab): void {
   const under = (directory: string, texts: Lab['files']) =>
     Object.entries(texts).map(([name, text]) => [`${directory}/${name}`, text]);
-  const written = Object.entries(fields).filter(([, value]) => !Array.isArray(value) || value.length > 0);
+  // Only generated tasks have `entries`.
+  const checks = fields.checks.map((check) => ({ ...check, entries: undefined }));
+  const written = Object.entries({ ...fields, checks }).filter(
+    ([, value]) => !Array.isArray(value) || value.length > 0,
+  );
   const texts = Object.fromEntries([
     ['lab.yaml', stringify(Object.fromEntries(written), { aliasDuplicateObjects: false })],
     ['solution.sh', solution],

@@ -112,7 +112,7 @@ it('timeout ends a busy loop in a solution', () => {
 it('reports a failed setup step with its position', () => {
   const spoiled = {
     ...folder,
-    'lab.yaml': (folder['lab.yaml'] as string).replace('  - kubectl apply -f', '  - rest\n  - kubectl aply -f'),
+    'lab.yaml': (folder['lab.yaml'] as string).replace('  - kubectl apply -f', '  - settle\n  - kubectl aply -f'),
   };
   const proofs = proveLab(loadLab('workloads-scheduling/wl-press-hands', spoiled), initialClusterState);
   let message = '';
