@@ -20,7 +20,7 @@ const root = join(import.meta.dirname, '../..');
 const readRepositoryFile = (path: string): string => readFileSync(join(root, path), 'utf8');
 
 it('kustomize builds the unchanged files', () =>
-  expect(kustomize(kustomizationFiles).match(/^kind:/gm)).toHaveLength(6));
+  expect(kustomize(kustomizationFiles).match(/^kind:/gm)).toHaveLength(5));
 
 describe('cka-lab', () => {
   const expectOwnErrors = (text: string, read: (text: string) => unknown): void => {

@@ -13,7 +13,7 @@ import { listNeededOptions, listNeededTerms, listUnexplained } from './neededTer
 const docs = new DocsCatalog({ pages: readPages });
 
 /** The fields of the operator of the chart `keeper`. Reading them from its CRD is part of the task. */
-const customFields = ['members', 'seal'];
+const customFields = ['members', 'seal', 'audit', 'reads'];
 
 const closeSections = (page: DocsPage): DocsPage => ({
   ...page,
