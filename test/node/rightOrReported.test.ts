@@ -8,6 +8,11 @@ const apiServer = '/etc/kubernetes/manifests/kube-apiserver.yaml';
 const limited = (name: string, memory: string): string =>
   `kubectl run ${name} --image=nginx --overrides='[{"op":"add","path":"/spec/containers/0/resources","value":{"limits":{"memory":"${memory}"}}}]' --override-type=json`;
 
+const createCertManagerObject = (kind: string, spec: string): string =>
+  `echo '{apiVersion: cert-manager.io/v1, kind: ${kind}, metadata: {name: x}, spec: {${spec}}}' | kubectl replace --force -f - > /dev/null`;
+const createCertificate = (spec: string): string =>
+  createCertManagerObject('Certificate', `secretName: s, issuerRef: {name: good}, dnsNames: [a], ${spec}`);
+
 const cases: Record<string, string[]> = {
   'jq and yq': [
     pods,
@@ -18,6 +23,17 @@ const cases: Record<string, string[]> = {
     `echo 'n: a' | yq '.n.x // 1'`,
     'jq --stream . pods.json; echo $?',
     'seq 2 | while read n; do jq -Mn $n; done; seq 2 | jq -Mnc [inputs]',
+  ],
+  'paths and updates in jq': [
+    `jq -Mnc '[1, 2, 3] | .[-1] = 9, del(.[-1]), del(.[7]), .[1:]?, (try (.[-9] = 0) catch .)'`,
+    `jq -Mnc '{a: null} | del(.a.b), del(.a[0]), .a[1:] = [1], (.a as $x | $x)'`,
+    `jq -Mnc 'reduce (1, 2) as $i ([]; .), reduce ([1, 2], [3, 4]) as [$a, $b] (0; . - $a + $b), reduce (1, 2) as $i ({n: 1}; {n: (.n + $i)})'`,
+    `jq -Mnc 'reduce (1, 2) as $i ({}; [$i] as [$k] | .["k\\($k)"] = 1), reduce (1, 2) as $i ([0]; [$i] + .), reduce (1, 2) as $i (9; . - $i)'`,
+    `jq -Mnc --unbuffered '{a: 1} | [.[]], (try .[1:] catch "no slice")'; jq -n --stream-errors 1; jq -n --nope 1 2>&1 | head -1`,
+  ],
+  'copies of filler': [
+    'echo 1234567890 > text; truncate -s 4 text; cat text; echo',
+    'dd if=/dev/zero bs=1M count=2 2>/dev/null | wc -c; dd if=/dev/zero of=/dev/null bs=1M count=8 2>/dev/null; echo $?',
   ],
   getopt: ['getopt ab: -a; echo $?'],
   'large files on a host': [
@@ -47,7 +63,13 @@ const cases: Record<string, string[]> = {
     `printf '#!/bin/sh\\nmodprobe overlay\\nexit 0\\n' > /etc/rc.local; chmod +x /etc/rc.local`,
     `sed -i '2a touch /tmp/booted' /etc/rc.local`,
   ],
+  'a script in cron.daily': [
+    `echo 'MAILTO=root' > /etc/cron.d/mail`,
+    `echo '@reboot root swapoff -a' > /etc/cron.d/swap`,
+    `echo 'touch /tmp/backup' > /etc/cron.daily/backup`,
+  ],
   'sudoers rules': [
+    `echo 'Defaults env_reset' > /etc/sudoers.d/env`,
     `echo 'ops ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/ops`,
     `echo 'ops ALL=(root) NOPASSWD: /usr/bin/systemctl' > /etc/sudoers.d/ops`,
   ],
@@ -55,6 +77,11 @@ const cases: Record<string, string[]> = {
     'iptables -A INPUT -p tcp --dport 8080 -j DROP',
     'iptables -A INPUT -p tcp --dport 2379 -j DROP',
   ],
+  'a firewall rule for all ports': [
+    'iptables -A FORWARD -j DROP; iptables -A INPUT -p udp -j DROP; iptables -A INPUT -p tcp -j ACCEPT',
+    'iptables -A OUTPUT -p tcp -j REJECT',
+  ],
+  'a firewall policy': ['iptables -P OUTPUT DROP'],
   'new ServiceAccount keys': ['rm /etc/kubernetes/pki/sa.*; kubeadm init phase certs sa 2> /dev/null'],
   'the keys of a new cluster': ['kubeadm reset -f > /dev/null 2>&1; kubeadm init > /dev/null 2>&1; echo $?'],
   'a kubelet without resolvConf': [
@@ -68,6 +95,19 @@ const cases: Record<string, string[]> = {
     'kubectl apply -f https://github.com/cert-manager/cert-manager/releases/latest/download/cert-manager.yaml > /dev/null; sleep 60',
     `echo '{apiVersion: cert-manager.io/v1, kind: Issuer, metadata: {name: good}, spec: {selfSigned: {}}}' | kubectl create -f -`,
     `echo '{apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: bad}, spec: {secretName: s, issuerRef: {name: good}}}' | kubectl create -f -`,
+    createCertManagerObject('Certificate', 'secretName: "", issuerRef: {name: good}'),
+    createCertManagerObject('Certificate', 'secretName: s, issuerRef: {name: ""}'),
+    ...[
+      `commonName: ${'a'.repeat(65)}`,
+      'ipAddresses: [10.0.0]',
+      'duration: 30m',
+      'renewBefore: 1h, renewBeforePercentage: 20',
+      'renewBefore: 1m',
+      'duration: 2h, renewBefore: 3h',
+      'duration: 2h, renewBefore: 1h',
+    ].map(createCertificate),
+    createCertManagerObject('Issuer', ''),
+    createCertManagerObject('Issuer', 'ca: {secretName: ""}'),
   ],
   "Kustomize's plugins and vars": [
     'vars',

@@ -9,6 +9,11 @@ import { Computer } from '../ui/simulatedUser/computer.ts';
 const labQuestion = /^Your work in the current lab, ".*", will be lost\. Continue\? \[y\/N\]/;
 const sandboxQuestion = 'Your objects and files in the sandbox will be lost. Continue? [y/N]';
 
+const work = `clusters: [{name: work, cluster: {server: "https://work.invalid"}}]
+contexts: [{name: work, context: {cluster: work}}]
+current-context: work
+`;
+
 function createUser(): ShellUser {
   const user = new ShellUser([node, programs['cka-lab']]);
   onTestFinished(() => user.close());
@@ -37,6 +42,28 @@ it('keeps the open lab and exits with 1 if the user declines', async () => {
     const { status, output } = await computer.runAndAnswer('n', ...line.split(' '));
     expect([status, output.replace(labQuestion, 'QUESTION')], line).toEqual([1, 'QUESTION n\n']);
     expect(store.readProgress().opened, line).toEqual(opened);
+  }
+});
+
+it('says that stopping a test grades it, and does not ask before it refuses a reset', async () => {
+  const computer = new Computer();
+  computer.session.startTest('gen-rbac-1-1');
+  computer.type('kubectl create namespace work');
+
+  expect(await computer.runAndAnswer('n', 'stop')).toMatchSnapshot();
+  expect(await computer.runAndAnswer('n', 'reset')).toMatchSnapshot();
+  expect(computer.session.current()?.kind).toBe('test');
+});
+
+it('leaves the files of the user unchanged if they decline', async () => {
+  const computer = new Computer();
+  const file = join(createUser().home, 'work.yaml');
+  writeFileSync(file, work);
+
+  for (const line of ['progress export', 'serve --port 0 --kubeconfig']) {
+    const { status, output } = await computer.runAndAnswer('n', ...line.split(' '), file);
+    expect([status, output.replaceAll(file, 'FILE').split('\n')[0]]).toMatchSnapshot();
+    expect(readFileSync(file, 'utf8')).toBe(work);
   }
 });
 
@@ -87,11 +114,6 @@ describe.runIf(process.platform !== 'win32').each(['--simulated', '--native'])('
 });
 
 describe('without a terminal', () => {
-  const work = `clusters: [{name: work, cluster: {server: "https://work.invalid"}}]
-contexts: [{name: work, context: {cluster: work}}]
-current-context: work
-`;
-
   it.each([
     [
       'cka-lab progress export FILE',

@@ -29,7 +29,41 @@ const base = {
   'base/d.yaml': deployment,
 };
 
+const variant = (directory: string, fields: string): Record<string, string> => ({
+  [`${directory}/kustomization.yaml`]: `resources: [../base]\n${fields}\n`,
+});
+
 const cases: Record<string, Record<string, string>> = {
+  'two variants of one base refer to their own ConfigMap': {
+    ...base,
+    ...variant('blue', 'namePrefix: blue-'),
+    ...variant('green', 'nameSuffix: -green'),
+    'kustomization.yaml': 'resources: [blue, green]\n',
+  },
+  'a reference that fits both variants': {
+    ...base,
+    ...variant('blue', 'namePrefix: blue-'),
+    ...variant('green', 'namePrefix: green-'),
+    'kustomization.yaml': 'resources: [blue, green, d.yaml]\n',
+    'd.yaml': deployment.replace('name: web', 'name: other'),
+  },
+  'a namespace and a prefix for cluster-scoped objects': {
+    'kustomization.yaml': 'resources: [all.yaml]\nnamespace: shop\nnamePrefix: p-\nimages: [{name: a, newTag: b}]\n',
+    'all.yaml': `{apiVersion: v1, kind: Namespace, metadata: {name: old}}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: reader}}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: things.example.com}
+spec: {conversion: {webhook: {clientConfig: {service: {name: hook, namespace: old}}}}}
+`,
+  },
+  'a subject with a blank namespace': {
+    'kustomization.yaml': 'resources: [b.yaml]\n',
+    'b.yaml':
+      '{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: b}, subjects: [{kind: ServiceAccount, name: a, namespace: ""}]}\n',
+  },
   'names of a base, and what calls them': {
     ...base,
     'kustomization.yaml':
