@@ -130,6 +130,12 @@ export function canMake(verb: string, edit: Difference): boolean {
   return section === undefined || pathOf(edit).includes(section);
 }
 
+/** Returns the names of the files that a step has read and has in its arguments. kubectl also reads its own settings. */
+function listGivenFiles({ effects }: WorkStep): string[] {
+  const given = effects?.programs.flatMap(({ argv }) => argv.flatMap((word) => word.split('=')).map(baseNameOf));
+  return effects?.filesRead.map(({ path }) => baseNameOf(path)).filter((name) => given?.includes(name)) ?? [];
+}
+
 export class Attempts {
   /** For each step, the command of the solution that it resembles most. */
   private readonly intents = new Map<WorkStep, { command: ScriptStep; resemblance: number }>();
@@ -168,7 +174,7 @@ export class Attempts {
     const wanted = listWrites(command).flatMap(({ targets }) => targets);
     const [own] = listWrites(step).filter(({ options, status }) => status !== 0 && options.includes('filename'));
     const files = step.effects?.filesRead ?? [];
-    if (!own || wanted.length === 0 || files.length === 0) return false;
+    if (!own || wanted.length === 0) return false;
 
     const { state } = this.work;
     const texts = [
@@ -176,17 +182,15 @@ export class Attempts {
       step.input ?? '',
       ...files.map((file) => findFile(state, toPlace(state, file))?.text ?? ''),
     ];
-    const isInText = ({ kind, name = '' }: ObjectTarget): boolean =>
-      texts.some(
-        (text) => hasKind(text, kind) || (own.targets.length === 0 && !/^kind:/m.test(text) && hasValue(text, name)),
-      );
-    const hasSameKind = wanted.some(
+    const isInText = ({ kind, name }: ObjectTarget): boolean =>
+      texts.some((text) => hasKind(text, kind) || (name !== undefined && hasValue(text, name)));
+    const hasSameObject = wanted.some(
       (each) => isInText(each) || own.targets.some(({ kind }) => isSimilar(kind, each.kind)),
     );
-    const hasSameName = files.some(({ path }) =>
-      command.effects?.filesRead.some((file) => isSimilar(baseNameOf(path), baseNameOf(file.path))),
+    const hasSameName = listGivenFiles(step).some((name) =>
+      listGivenFiles(command).some((other) => isSimilar(name, other)),
     );
-    return !hasSameKind && !hasSameName;
+    return !hasSameObject && !hasSameName;
   }
 
   /** A backup looks like the solution's export of an object to edit, but it has another name, and nothing reads it. */

@@ -21,8 +21,7 @@ export const shortenText = (text: string, length: number): string =>
 export function shortenAroundDifference(text: string, other: string, length: number): string {
   let same = 0;
   while (same < text.length && text[same] === other[same]) same++;
-  if (text.length <= length || same < length / 2 || (same === other.length && same === text.length))
-    return shortenText(text, length);
+  if (text.length <= length || same < length / 2 || text === other) return shortenText(text, length);
 
   const head = text.slice(0, Math.floor(length / 5)).replace(/[\ud800-\udbff]$/, '');
   const start = Math.min(same - head.length, text.length - length + head.length + 3);

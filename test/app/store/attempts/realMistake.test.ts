@@ -156,6 +156,35 @@ describe('a failed command', () => {
     expect(text).toBe('Continue with item 2. ServiceAccount till does not exist.');
   });
 
+  it.each([
+    ['a manifest of another kind', '{apiVersion: v1, kind: Secret, metadata: {name: token}, dtaa: {}}', false],
+    ['a text without a kind', 'remember the milk', false],
+    ['a manifest without its kind', '{apiVersion: v1, metadata: {name: till}}', true],
+  ])('is compared with the manifest of the solution: %s', async (_, text, isNamed) => {
+    const write = `echo '{apiVersion: v1, kind: ServiceAccount, metadata: {name: till}}' > till.yaml`;
+    const applied: Item = [account[0], `${write}\nkubectl apply -n shop -f till.yaml`, account[2]];
+    const lines = [createOffers, `echo '${text}' > draft.yaml`, 'kubectl apply -n shop -f draft.yaml'];
+    const result = await submit(defineLab([stated, applied]), ...lines);
+
+    expect(result.text.includes('draft.yaml'), result.text).toBe(isNamed);
+  });
+
+  it.each([
+    ['/etc/sysctl.d/90-swap.conf', true],
+    ['/etc/sysctl.d/mine.conf', true],
+    ['/etc/motd', false],
+  ])('is named for a drop-in only if it was refused such a file: %s', async (path, isNamed) => {
+    const persistent: Item = [
+      'On `node01`, set `vm.swappiness` to `7` for the next boot.',
+      "echo vm.swappiness=7 | ssh node01 'sudo tee /etc/sysctl.d/90-swap.conf'",
+      hasOutput('node01', 'cat /etc/sysctl.d/*', 'vm.swappiness=7'),
+    ];
+    const lines = [createOffers, 'ssh node01', `echo vm.swappiness=7 > ${path}`, 'exit'];
+    const { text } = await submit(defineLab([stated, persistent]), ...lines);
+
+    expect(text.includes(`> ${path}`), text).toBe(isNamed);
+  });
+
   it('is named together with what it would have written', async () => {
     const remove = 'ssh node01 sudo apt-get remove -y --allow-change-held-packages kubectl';
     const tool: Item = [
