@@ -117,9 +117,10 @@ const examResult = /F8 Docs.*Finish as a lab.*Menu *$/s;
 const openRepair: readonly Step[] = [
   ...finishExam,
   ['y', examResult, 0],
-  ['\r', /✓ 2\..*:~\$ *\n.*Skip.*Menu *$/s, 0],
-  ['\x0cssh cka6423\r', /cka6423:~\$ *\n/, 0],
+  ['\r', /✓ 2\..*cka6423:~\$ *\n.*Skip.*Menu *$/s, 0],
+  ['\x0c', /─\s*\ncandidate@cka6423:~\$ *\n/, 0],
 ];
+const nextHint = /Hint: what differs.*Menu *$/s;
 const solveRepair: readonly Step[] = [
   [`${setStrategy}\r`, /Enter +Result.*Menu *$/s, 0],
   ['\r', /Solved.*Your commands.*\+22.*F6 Home.*Menu *$/s, 1],
@@ -172,7 +173,7 @@ export const pictures: readonly Picture[] = [
     steps: [...startSprint, ...sprintSteps],
   },
   { name: 'exam.svg', ...firstExam, rows: 24, steps: [...finishExam, ['y', examResult, 1]] },
-  { name: 'hint.svg', ...firstExam, rows: 30, steps: [...openRepair, [keys.f3, ruleHint, 1]] },
-  { name: 'repair.svg', ...firstExam, rows: 24, steps: [...openRepair, [keys.f3, ruleHint, 0], ...solveRepair] },
+  { name: 'hint.svg', ...firstExam, rows: 30, steps: [...openRepair, [keys.f3, nextHint, 1]] },
+  { name: 'repair.svg', ...firstExam, rows: 24, steps: [...openRepair, [keys.f3, nextHint, 0], ...solveRepair] },
   { name: 'retest.svg', columns: 100, rows: 26, setup: repairExam, daysLater: 3, steps: homeScreen },
 ];
