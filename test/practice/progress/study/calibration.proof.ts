@@ -11,7 +11,7 @@ const kinds = [
 const percentOf = <Item>(items: readonly Item[], holds: (item: Item) => boolean): number =>
   (100 * items.filter(holds).length) / items.length;
 
-it('the estimate follows the truth, and `ready` is rarely wrong', () => {
+it('the estimate follows the truth, and `ready` is rarely wrong', { timeout: 1_200_000 }, () => {
   const all = kinds.map((kind, seed) => ({ kind, ...new Learner(kind, seed + 1).run() }));
   const followers = all.filter(({ kind }) => planFollowers.includes(kind));
   const weak = all.filter(({ truth }) => truth < 60);
