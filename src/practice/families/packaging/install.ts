@@ -468,7 +468,8 @@ export const templateGoal = defineGoal<InstallSpec>({
     if (level !== 2 || draw.chance()) return spec;
 
     const version = chartVersions.flagship[draw.pick([0, 1])];
-    const values = [drawBridgeValue(draw), withoutCrds];
+    const bridge = drawBridgeValue(draw);
+    const values = draw.chance() ? [withoutCrds] : [bridge, withoutCrds];
     const release = { ...spec.release, chart: 'flagship' as const, version, values };
     return { release, fileValues: [], flagValues: values, hasNamespace: false };
   },
