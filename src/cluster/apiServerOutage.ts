@@ -6,6 +6,8 @@ import { findStaticPod } from '#node/kubelet/staticPods.ts';
 
 /** The time from a new Pod until the components that lost their Leases during the outage are ready again. */
 const recoveryMs = 90_000;
+/** The time in which the API server restarts without that outage. */
+const restartMs = 3000;
 
 export function setSlowApiServer(hosts: readonly HostState[], isSlow: boolean): void {
   for (const host of hosts) {
@@ -22,9 +24,9 @@ export const findRecoveryTime = (hosts: readonly HostState[], now: Instant): Ins
       Object.values(host.pods).flatMap((record) => {
         const { stopping, sandbox, seenAt } = record;
         if (!isApiServerPod(host, record)) return [];
-        if (stopping) return host.hasSlowApiServer ? stopping.from + recoveryMs : [];
+        if (stopping) return stopping.from + (host.hasSlowApiServer ? recoveryMs : restartMs);
         // The delay outlasts a test that is submitted during it.
-        return sandbox && sandbox.readyAt - seenAt >= apiServerDelayMs ? seenAt + recoveryMs : [];
+        return seenAt + (sandbox && sandbox.readyAt - seenAt >= apiServerDelayMs ? recoveryMs : restartMs);
       }),
     ),
   );
