@@ -9,9 +9,7 @@ export const fullDisk: Property = {
   name: 'full-disk',
   seconds: 8,
   listSubjects: () => actions.map(([name]) => name),
-  examples: [
-    ['resetting a lab', 1],
-  ],
+  examples: [['resetting a lab', 1]],
   run(name, seed) {
     const [, arrange, act] = actions.find(([each]) => each === name)!;
     const staysFull = seed % 2 === 0;
