@@ -79,9 +79,11 @@ function explainServer({ name, pod, host, flow }: PodLookup, clusterIP: string, 
       .includes(server)
   ) {
     const where = locateKubeletSetting(host, 'cluster-dns', 'clusterDNS');
+    // These sentences hold without the Pod, so a report keeps them if it was a test Pod.
+    const ofKubelet = { server, clusterIP, host: host.name };
     return {
-      steps: [...steps, showSetting(sentence('dns.kubeletServer', params), where, server, '-A1')],
-      cause: { text: sentence('dns.wrongServer', params), where: [where, { ...dnsService, field: 'spec.clusterIP' }] },
+      steps: [...steps, showSetting(sentence('dns.kubeletServer', ofKubelet), where, server, '-A1')],
+      cause: { text: sentence('dns.wrongServer', ofKubelet), where: [where, { ...dnsService, field: 'spec.clusterIP' }] },
     };
   }
 

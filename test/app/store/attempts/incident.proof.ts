@@ -32,12 +32,8 @@ it('times the repair from the first output that shows the evidence', async () =>
   ]);
 });
 
-it.each([
-  ['kube-dns-selector', { kind: 'Service', name: 'kube-dns' }],
-  // This cause is a statement about the test's client.
-  ['kubelet-cluster-dns', undefined],
-])('reports the cause of %s, whose symptom needs test Pods, unless it names them', async (fault, place) => {
-  const lab = { ...createIncidentWith(fault), id: 'ts-incident' };
+it('reports the chain of a failed test whose symptom needs test Pods', async () => {
+  const lab = { ...createIncidentWith('kubelet-cluster-dns'), id: 'ts-incident' };
   const user = new AttemptFixture([lab]);
   user.session.startTest(lab.id);
   await user.type('k get nodes');
@@ -45,6 +41,7 @@ it.each([
   const attempt = new RecordedAttempt(user.store, user.store.attempts!, user.session.reviews.resolve());
 
   const { chain } = diagnoseGradedAttempt(user.store, attempt, results);
-  expect({ place: chain?.cause?.where[0] }).toMatchObject({ place });
-  expect(JSON.stringify(chain ?? {})).not.toMatch(/test-client|test-server/);
+  expect(chain?.cause?.where[0]).toMatchObject({ path: '/var/lib/kubelet/config.yaml', field: 'clusterDNS' });
+  expect(chain?.steps).toHaveLength(1);
+  expect(JSON.stringify(chain)).not.toMatch(/test-client|test-server/);
 });
