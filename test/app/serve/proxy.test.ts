@@ -131,11 +131,12 @@ it('port-forward listens until Ctrl-C', async () => {
   expect(await run.status).toBe(130);
 });
 
+/** Uses bash, because the other account may be unable to run the Node.js of the tests. */
 async function requestAs(uid: number, port: string): Promise<string> {
-  const script = `process.setuid(${uid});
-    http.get('http://127.0.0.1:${port}/version', ({ statusCode }) => { console.log(String(statusCode)); process.exit(); })
-      .on('error', () => console.log('closed'));`;
-  return (await promisify(execFile)(process.execPath, ['-e', script])).stdout;
+  const script = `trap '' PIPE; exec 3<>/dev/tcp/127.0.0.1/${port}
+    printf 'GET /version HTTP/1.1\\r\\nHost: 127.0.0.1\\r\\n\\r\\n' >&3
+    read -r _ code _ <&3 && echo "$code" || echo closed`;
+  return (await promisify(execFile)('bash', ['-c', script], { uid, cwd: '/' })).stdout;
 }
 
 // Only root can act as another account.

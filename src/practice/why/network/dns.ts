@@ -83,7 +83,10 @@ function explainServer({ name, pod, host, flow }: PodLookup, clusterIP: string, 
     const ofKubelet = { server, clusterIP, host: host.name };
     return {
       steps: [...steps, showSetting(sentence('dns.kubeletServer', ofKubelet), where, server, '-A1')],
-      cause: { text: sentence('dns.wrongServer', ofKubelet), where: [where, { ...dnsService, field: 'spec.clusterIP' }] },
+      cause: {
+        text: sentence('dns.wrongServer', ofKubelet),
+        where: [where, { ...dnsService, field: 'spec.clusterIP' }],
+      },
     };
   }
 
