@@ -51,6 +51,11 @@ export function isAttemptAt({ attempts }: BlameContext, step: WorkStep, command:
       own.some((each) => each.kind === kind && isSimilar(each.name, name)),
     );
 
+  // Without a name or a manifest, only the verb shows what a command was for.
+  const verbs = listWrites(command).map(({ verb }) => verb);
+  if (listWrites(step).some(({ verb, options }) => !options.includes('filename') && !verbs.includes(verb)))
+    return false;
+
   const failed = step.effects?.error?.program;
   return failed !== undefined && (command.effects?.programs.some((run) => isSameCall(failed, run)) ?? false);
 }

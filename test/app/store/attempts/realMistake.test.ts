@@ -156,6 +156,23 @@ describe('a failed command', () => {
     expect(text).toBe('Continue with item 2. ServiceAccount till does not exist.');
   });
 
+  it('is not named for a field if it would have created an object of the same kind', async () => {
+    const replace =
+      "kubectl get configmap prices -n shop -o yaml | sed 's/apple: .*/apple: free/' | kubectl replace -f -";
+    const item: Item = [
+      'Make `apple` free.',
+      replace,
+      hasObject('configmaps', 'prices', 'object.data.apple == "free"'),
+    ];
+    const { text } = await submit(
+      defineLab([account, item]),
+      createAccount,
+      'kubectl create configmap --from-literal=a=b',
+    );
+
+    expect(text).toMatchSnapshot();
+  });
+
   it.each([
     ['a manifest of another kind', '{apiVersion: v1, kind: Secret, metadata: {name: token}, dtaa: {}}', false],
     ['a text without a kind', 'remember the milk', false],
