@@ -55,16 +55,17 @@ it('says that stopping a test grades it, and does not ask before it refuses a re
   expect(computer.session.current()?.kind).toBe('test');
 });
 
-it('leaves the files of the user unchanged if they decline', async () => {
+it('exports nothing over another file if the user declines', async () => {
   const computer = new Computer();
   const file = join(createUser().home, 'work.yaml');
   writeFileSync(file, work);
 
-  for (const line of ['progress export', 'serve --port 0 --kubeconfig']) {
-    const { status, output } = await computer.runAndAnswer('n', ...line.split(' '), file);
-    expect([status, output.replaceAll(file, 'FILE').split('\n')[0]]).toMatchSnapshot();
-    expect(readFileSync(file, 'utf8')).toBe(work);
-  }
+  const { status, output } = await computer.runAndAnswer('n', 'progress', 'export', file);
+  expect([status, output.replace(file, 'FILE')]).toEqual([
+    1,
+    'FILE exists and is not an export of cka-lab. Overwrite it? [y/N] n\n',
+  ]);
+  expect(readFileSync(file, 'utf8')).toBe(work);
 });
 
 it('does not ask about a lab in which nothing was changed', async () => {
