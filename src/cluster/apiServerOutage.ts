@@ -6,7 +6,7 @@ import { findStaticPod } from '#node/kubelet/staticPods.ts';
 
 /** The time from a new Pod until the components that lost their Leases during the outage are ready again. */
 const recoveryMs = 90_000;
-/** The time in which the API server restarts without that outage. */
+/** The time in which etcd restarts, and the API server too if it is not slow. */
 const restartMs = 3000;
 
 export function setSlowApiServer(hosts: readonly HostState[], isSlow: boolean): void {
@@ -23,6 +23,8 @@ export const findRecoveryTime = (hosts: readonly HostState[], now: Instant): Ins
     ...hosts.flatMap((host) =>
       Object.values(host.pods).flatMap((record) => {
         const { stopping, sandbox, seenAt } = record;
+        if (record.manifest !== undefined && record.name.startsWith('etcd-'))
+          return (stopping?.from ?? seenAt) + restartMs;
         if (!isApiServerPod(host, record)) return [];
         if (stopping) return stopping.from + (host.hasSlowApiServer ? recoveryMs : restartMs);
         // The delay outlasts a test that is submitted during it.

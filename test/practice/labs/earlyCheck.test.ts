@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { createRunsOf } from '../../tasks/runs.ts';
+
+it('grades a right answer the same while etcd restarts after an edit of its manifest', () => {
+  const runs = createRunsOf('gen-services/service-cidr', 414616);
+  const run = runs.fork();
+  const edit = 's/^    - etcd$/&\\n    - --log-level=warn/';
+  runScript(run.cluster, runs.lab.solution);
+  runScript(run.cluster, `ssh controlplane 'sudo sed -i "${edit}" /etc/kubernetes/manifests/etcd.yaml'`);
+
+  for (let second = 0; second < 4; second++) {
+    expect(run.grade().points, `after ${second} s`).toBe(100);
+    runScript(run.cluster, 'sleep 1');
+  }
+});
