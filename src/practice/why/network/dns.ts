@@ -79,7 +79,7 @@ function explainServer({ name, pod, host, flow }: PodLookup, clusterIP: string, 
       .includes(server)
   ) {
     const where = locateKubeletSetting(host, 'cluster-dns', 'clusterDNS');
-    // These sentences hold without the Pod, so a report keeps them if it was a test Pod.
+    // A report omits every sentence that has one of the grader's test Pods among its values, so these leave the Pod out.
     const ofKubelet = { server, clusterIP, host: host.name };
     return {
       steps: [...steps, showSetting(sentence('dns.kubeletServer', ofKubelet), where, server, '-A1')],
