@@ -55,7 +55,9 @@ const substitutions: Readonly<Record<string, Substitution>> = {
   subjectKind: { pattern: /--serviceaccount=[\w-]+:/g, replace: () => '--user=' },
   wrongHost: { pattern: /(?<=^ssh )node0[12](?= )/g, replace: (host) => (host === 'node01' ? 'node02' : 'node01') },
   missingNamespace: {
-    pattern: /(?<=(kubectl|helm)[^|\n]*) (-n |--namespace=)[\w-]+|(?<=metadata:\n {2}name: \S+)\n {2}namespace: \S+/g,
+    // In `config set-context`, --namespace is the value to store.
+    pattern:
+      /(?<=(kubectl|helm)[^|\n]*)(?<!set-context.*) (-n |--namespace=)[\w-]+|(?<=metadata:\n {2}name: \S+)\n {2}namespace: \S+/g,
     replace: () => '',
   },
 };
