@@ -130,6 +130,8 @@ origin:
   failed: '{step} failed.'
   namespace: It looked in namespace {found}, and not in {wanted}.
   noNamespace: '{step} has no `-n {wanted}`, so {subject} has the result for another namespace.'
+  unscoped: '{step} has no `-n {wanted}`, so it ran in another namespace.'
+  unscopedScript: '{subject} has a command without `-n {wanted}`, which runs in another namespace.'
   warning: '{step} warned: {warning}'
   dryRun: '{step} was only a dry run.'
   otherHost: '{step} ran on {found}, and not on {wanted}.'

@@ -128,6 +128,8 @@ origin:
   failed: '{step}이 실패했습니다.'
   namespace: 이 명령은 {wanted} 네임스페이스가 아닌 {found} 네임스페이스에서 찾았습니다.
   noNamespace: '{step}에 `-n {wanted}` 플래그가 없어서 {subject}에 다른 네임스페이스의 결과가 들어갔습니다.'
+  unscoped: '{step}에 `-n {wanted}` 플래그가 없어서 다른 네임스페이스에서 실행되었습니다.'
+  unscopedScript: '{subject}에 `-n {wanted}` 플래그가 없는 명령이 있어서 다른 네임스페이스에서 실행됩니다.'
   warning: '{step}이 경고를 출력했습니다: {warning}'
   dryRun: '{step}은 dry run이어서 아무것도 변경하지 않았습니다.'
   otherHost: '{step}은 {wanted}이(가) 아니라 {found}에서 실행되었습니다.'

@@ -57,25 +57,12 @@ function typeCommands(verifier: Verifier, context: BlameContext, results: Failur
   return repair && typeProvenRepair(verifier, context, repair);
 }
 
-function explainFailures(
+function searchMistake(
   verifier: Verifier,
   context: BlameContext,
   results: Failures,
-  isQuick = false,
+  isQuick: boolean,
 ): Statement | undefined {
-  const lost = findIrreversibleCheck(verifier.task, verifier.state, results);
-  if (lost) return explainIrreversible(context, lost, results);
-
-  const unapplied = tryWithinBudget(() =>
-    explainUnapplied(verifier, context.work, context.comparison.reference, isQuick),
-  );
-  if (unapplied) return unapplied;
-
-  const unscoped = tryWithinBudget(() => explainMissingNamespace(verifier, context));
-  // The corrected line can end in a command that fails, such as a `grep` without a match.
-  if (unscoped)
-    return { ...unscoped, typeRepair: () => unscoped.typeRepair?.() ?? typeCommands(verifier, context, results) };
-
   const search = new RepairSearch(verifier, context, results);
   const repair = tryWithinBudget(() => search.find());
   if (isQuick && !repair?.proof.necessary.length && !verifier.mayContinue())
@@ -106,6 +93,42 @@ function explainFailures(
     ? statement.what
     : statement.what.toSpliced(1, 0, describeFinding(results[0]));
   return { ...statement, what, typeRepair };
+}
+
+/** The oldest mistake comes first, unless correcting the later one repairs everything. */
+const isEarlierMistake = ({ steps }: Work, found: Statement | undefined, { step, unexplained }: Statement): boolean =>
+  found?.kind === 'mistake' &&
+  !!unexplained &&
+  steps.slice(0, step && steps.indexOf(step)).some((each) => each === found.step);
+
+function explainFailures(
+  verifier: Verifier,
+  context: BlameContext,
+  results: Failures,
+  isQuick = false,
+): Statement | undefined {
+  const lost = findIrreversibleCheck(verifier.task, verifier.state, results);
+  if (lost) return explainIrreversible(context, lost, results);
+
+  const unapplied = tryWithinBudget(() =>
+    explainUnapplied(verifier, context.work, context.comparison.reference, isQuick),
+  );
+  if (unapplied) return unapplied;
+
+  const found = searchMistake(verifier, context, results, isQuick);
+
+  // The search compares states, in which a command in the wrong namespace can look like any other mistake.
+  const prover = isQuick ? verifier : createTypist(verifier);
+  const unscoped = tryWithinBudget(() => explainMissingNamespace(prover, context));
+  if (!unscoped || isEarlierMistake(context.work, found, unscoped)) return found;
+  if (found?.slip?.kind === 'namespace')
+    return {
+      ...found,
+      correction: { ...found.correction, gain: Math.max(unscoped.gain ?? 0, found.correction?.gain ?? 0) },
+    };
+
+  // The corrected line can end in a command that fails, such as a `grep` without a match.
+  return { ...unscoped, typeRepair: () => unscoped.typeRepair?.() ?? found?.typeRepair?.() };
 }
 
 function createBlameContext(

@@ -120,6 +120,129 @@ describe('a missing -n', () => {
     expect(readHint()).toMatchSnapshot();
   });
 
+  const createWeb = 'kubectl create deployment web -n shop --image=nginx:1.29 --replicas=1';
+  const scale = (replicas: number | string): string => `kubectl scale deployment web -n shop --replicas=${replicas}`;
+  const unscoped = (line: string): string => line.replace(' -n shop', '');
+  const replicas: Item = [
+    'In `shop`, run as many replicas of `web` as an `apple` costs.',
+    scale(3),
+    hasObject('deployments.apps', 'web', 'object.spec.replicas == 3'),
+  ];
+  const exportPrices = 'kubectl get configmap prices -n shop -o yaml';
+  const doubled: Item = [
+    'In `shop`, double the price of `apple`.',
+    `${exportPrices} | sed 's/"3"/"6"/' | kubectl replace -f -`,
+    hasObject('configmaps', 'prices', 'object.data.apple == "6"'),
+  ];
+  const writeScript = "echo 'kubectl get configmaps -n shop -o name' > list.sh";
+  const script: Item = [
+    'Write a command to `list.sh` that lists the ConfigMaps in `shop`.',
+    writeScript,
+    { kind: 'output', path: 'list.sh', conditions: [{ that: '"configmap/prices" in value', expect: 'the names' }] },
+  ];
+  const events: Item = [
+    'Write the kind of object that has been scaled in `shop` to `answer.txt`.',
+    'kubectl get events -n shop --field-selector reason=ScalingReplicaSet -o jsonpath={..involvedObject.kind} > answer.txt',
+    hasAnswer('Deployment'),
+  ];
+  const createRole = (name: string): string => `kubectl create role ${name} -n shop --verb=get --resource=pods`;
+  const bindRole = (name: string): string => `kubectl create rolebinding ana -n shop --user=ana --role=${name}`;
+  const reader: Item = [
+    'Let the user `ana` get Pods in `shop`.',
+    `${createRole('reader')}\n${bindRole('reader')}`,
+    { kind: 'authz', user: 'ana', allow: [{ verbs: ['get'], resources: ['pods'], namespace: 'shop' }] },
+  ];
+  const exportToFile = [`${exportPrices} > cm.yaml`, `sed -i 's/"3"/"6"/' cm.yaml`, 'kubectl replace -f cm.yaml'];
+  const submitIn = (item: Item, ...lines: string[]) =>
+    submit(defineLab([item], { prepare: [...offers.prepare, createWeb] }), ...lines);
+
+  it.each([
+    ['a command that would have undone an earlier one', replicas, [scale(0), unscoped(scale(3))]],
+    ['a command with a variable', replicas, [`count=$(${readPrice})`, scale(2), unscoped(scale('$count'))]],
+    ['the command that sets a variable', replicas, [`count=$(${unscoped(readPrice)})`, scale('0$count')]],
+    ['a command on another host', replicas, [scale(0), `ssh controlplane '${unscoped(scale(3))}'`]],
+    ['the export of a manifest', doubled, exportToFile.map(unscoped)],
+    ['a query of Events', events, [unscoped(events[1])]],
+    ['a Role with a name of the user', reader, [unscoped(createRole('mine')), bindRole('mine')]],
+    ['a script', script, [unscoped(writeScript)]],
+    [
+      'a command before a test Pod',
+      replicas,
+      [scale(0), unscoped(scale(3)), ...['a', 'b', 'c'].map((name) => `k run ${name} --image=nginx:1.29`)],
+    ],
+  ])('is a slip in %s, which the result names', async (_, item, lines) => {
+    const { slips, listLosses, text, readHint } = await submitIn(item, ...lines);
+
+    expect([slips, listLosses()]).toEqual([['namespace 100'], []]);
+    expect(`${text}\n${readHint()}`).toMatchSnapshot();
+  });
+
+  it('is a slip if the misplaced object is in the way of the right one', async () => {
+    const rule = (path: string): string => `--rule=shop.example${path}=web:80`;
+    const create = (...paths: string[]): string =>
+      `kubectl create ingress web -n shop --class=nginx ${paths.map(rule).join(' ')} --dry-run=client -o yaml | kubectl apply -f -`;
+    const item: Item = [
+      'In `shop`, add a path for the basket to the Ingress `web`.',
+      create('/', '/basket'),
+      hasObject('ingresses.networking.k8s.io', 'web', 'size(object.spec.rules[0].http.paths) == 2'),
+    ];
+    const lab = defineLab([item], { prepare: [...offers.prepare, `ssh base '${create('/')}'`] });
+    const { slips, text, readHint } = await submit(lab, unscoped(item[1]));
+
+    expect(slips).toEqual(['namespace 100']);
+    expect(`${text}\n${readHint()}`).toMatchSnapshot();
+  });
+
+  it('costs all its points as a slip if the failed command has a variable', async () => {
+    const { slips, listLosses } = await submitIn(replicas, `count=$(${readPrice})`, unscoped(scale('$count')));
+
+    expect([slips, listLosses()]).toEqual([['namespace 100'], []]);
+  });
+
+  it('is a slip if later commands have built on the failed one', async () => {
+    const item: Item = [
+      'In `shop`, stop `web`, and write its number of replicas to `answer.txt`. Then run `2` replicas.',
+      `${scale(0)}; echo 0 > answer.txt; ${scale(2)}`,
+      hasAnswer('0'),
+    ];
+    const read = "kubectl get deployment web -n shop -o jsonpath='{.spec.replicas}' > answer.txt";
+    const { slips, text } = await submitIn(item, unscoped(scale(0)), read, scale(2));
+
+    expect([slips, text]).toEqual([
+      ['namespace 100'],
+      'Your `kubectl scale deployment web --replicas=0` at 0:00 has no `-n shop`, so it ran in another namespace.',
+    ]);
+  });
+
+  it.each([
+    ['repeated it with another value', replicas, [unscoped(scale(3)), scale(2)]],
+    ['written the file again', count, [unscoped(count[1]), 'echo 4 > answer.txt']],
+    [
+      'chosen the namespace for the context',
+      replicas,
+      ['k config set-context --current --namespace=shop', unscoped(scale(2))],
+    ],
+    ['a wrong value too', replicas, [scale(0), unscoped(scale(2))]],
+    ['a wrong script too', script, [unscoped(writeScript).replace('configmaps', 'pods')]],
+  ])('is not the mistake if the user has %s', async (_, item, lines) => {
+    const { slips, text } = await submitIn(item, ...lines);
+
+    expect(slips).toEqual([]);
+    expect(text).toMatchSnapshot();
+  });
+
+  it('is not the mistake if the user has set another value in an editor since', async () => {
+    const lab = defineLab([replicas], { prepare: [...offers.prepare, createWeb] });
+    const editor = 'sed "s/^  replicas: 1/  replicas: 2/" "$1" > "$OUT/new"; cat "$OUT/new" > "$1"';
+    const user = new AttemptFixture([lab]);
+    user.terminal.install('vi', editor);
+    user.session.startTest(lab.id);
+    await user.type(unscoped(scale(3)), 'kubectl edit deployment web -n shop');
+    const { diagnosis } = user.session.reviews.addDiagnosis(user.session.submit());
+
+    expect([diagnosis?.command, diagnosis?.slip]).toEqual([2, undefined]);
+  });
+
   it('is a slip in a task that hides its fault', async () => {
     const patch = `kubectl patch configmap prices -n shop -p '{"data":{"apple":"4"}}'`;
     const item: Item = [
