@@ -49,6 +49,12 @@ export interface TypedRepair {
   readonly effects: readonly CommandEffects[];
 }
 
+export interface Gain {
+  points: number;
+  /** The number of checks that still fail. */
+  remaining: number;
+}
+
 class BudgetSpent extends Error {
   override name = 'BudgetSpent';
 }
@@ -312,6 +318,15 @@ export class Verifier {
       : this.narrow(gained);
     const proven = gained.length > 0 ? prover.prove(edits, lines) : undefined;
     return proven && { ...proven, remaining: remaining.length };
+  }
+
+  /** Runs edits and lines in an earlier state. Returns the points that they gain over the user's own work since. */
+  replay(earlier: ClusterState, edits: readonly Difference[], lines: readonly string[]): Gain {
+    const { task, state, budget, failed, results, shared } = this;
+    const { cluster } = new Verifier(task, earlier, budget, failed, { ...shared, trials: new Map() }).run(edits, lines);
+    const failures = this.listFailed(cluster, task.lab.checks);
+    const points = countPoints(task, cluster.state, failures) - countPoints(task, state, results);
+    return { points, remaining: failures.length };
   }
 
   /** For a place that the lines of a repair have changed. `undo` puts the user's value back afterward. */

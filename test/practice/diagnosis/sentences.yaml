@@ -208,6 +208,22 @@ answer from a namespace:
       count=$(kubectl get configmaps --no-headers | wc -l)
       echo $count > answer.txt
 
+script for a namespace:
+  task: Write a command that lists the ConfigMaps in `kube-system`.
+  solution: echo 'kubectl -n kube-system get configmaps' > answer.txt
+  mistakes:
+    no namespace: ['-n kube-system ', '']
+
+change in a namespace:
+  task: Set its `size` in `kube-public` to `3`.
+  prepare: [kubectl create configmap web -n kube-public]
+  solution: "kubectl patch configmap web -n kube-public -p 'data: {size: \"3\"}'"
+  read: kubectl get configmap web -n kube-public -o jsonpath={.data}
+  mistakes:
+    no namespace in the last command: |
+      kubectl patch configmap web -n kube-public -p 'data: {size: "0"}'
+      kubectl patch configmap web -p 'data: {size: "3"}'
+
 file:
   solution: |
     ssh node01 'printf "shop {\n  size 3\n}\n" | sudo tee /etc/web.conf'

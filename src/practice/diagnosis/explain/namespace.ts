@@ -11,88 +11,96 @@ import { phrase } from '../phrases.ts';
 import { createTypist, typeRepair } from '../repair/index.ts';
 import {
   addNamespace,
-  listRepetitions,
   listSuspects,
   listWantedNamespaces,
-  type Repetition,
+  proposeRepetition,
+  proposeReplay,
 } from '../search/namespaces.ts';
 import { nameStep } from '../text/origins.ts';
 import { nameSubject } from '../text/places.ts';
-import type { Phrase, WorkStep } from '../types.ts';
-import type { ProvenRepair, TypedRepair, Verifier } from '../verifier.ts';
+import type { WorkStep } from '../types.ts';
+import { type Gain, type ProvenRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import type { Statement } from './statement.ts';
 
-interface ProvenRepetition extends Repetition {
+interface Culprit extends Gain {
   step: WorkStep;
-  proof: ProvenRepair;
 }
 
-/** A longer repetition is left to the search, whose repair is shorter. */
-const maxShownLines = 4;
+const measure = (verifier: Verifier, proof: ProvenRepair): Gain => ({
+  points: verifier.measureGain(proof),
+  remaining: proof.remaining,
+});
 
 function describeSlip(
-  verifier: Verifier,
   { work }: BlameContext,
-  { step, proof }: { step: WorkStep | undefined; proof: ProvenRepair },
+  step: WorkStep | undefined,
+  { points, remaining }: Gain,
   wanted: string,
 ): Pick<Statement, 'kind' | 'step' | 'slip' | 'gain' | 'correction' | 'unexplained'> {
-  const gain = verifier.measureGain(proof);
   const sentence = slipSentence('noNamespace', { wanted });
   return {
     kind: 'mistake',
     step,
     slip: { kind: 'namespace', sentence, ...locateSlip(work, step), check: undefined },
-    gain,
-    correction: { edits: proof.edits, lines: proof.lines, gain },
-    unexplained: proof.remaining,
+    gain: points,
+    correction: { gain: points },
+    unexplained: remaining,
   };
 }
 
-/** Returns the repetition that leaves the fewest failed checks. */
-function proveRepetition(verifier: Verifier, context: BlameContext, wanted: string): ProvenRepetition | undefined {
-  let best: ProvenRepetition | undefined;
-  for (const step of listSuspects(context, wanted))
-    for (const repetition of listRepetitions(context, step, wanted)) {
-      const proof = verifier.proveGain([], repetition.corrected);
-      if (!proof || (best && best.proof.remaining <= proof.remaining)) continue;
+/** The lines may gain a check only because they run again, so both proofs also run them as they were typed. */
+function proveRepetition(verifier: Verifier, context: BlameContext, step: WorkStep, wanted: string): Gain | undefined {
+  const repetition = proposeRepetition(context, step, wanted);
+  const proof = repetition && verifier.proveGain([], repetition.corrected);
+  if (!proof) return undefined;
 
-      // The lines may gain the checks only because they run again.
-      const unchanged = verifier.proveGain([], repetition.typed);
-      if (!unchanged || unchanged.remaining > proof.remaining) best = { ...repetition, step, proof };
-      if (best?.proof.remaining === 0) return best;
+  const { remaining = Number.POSITIVE_INFINITY } = verifier.proveGain([], repetition.typed) ?? {};
+  return proof.remaining < remaining ? measure(verifier, proof) : undefined;
+}
+
+function proveReplay(verifier: Verifier, context: BlameContext, step: WorkStep, wanted: string): Gain | undefined {
+  const replay = proposeReplay(context, step, wanted);
+  const gain = replay && verifier.replay(replay.state, replay.edits, replay.corrected);
+  if (!gain || gain.remaining >= verifier.failed.length) return undefined;
+
+  return gain.remaining < verifier.replay(replay.state, replay.edits, replay.typed).remaining ? gain : undefined;
+}
+
+/** Returns the step whose correction leaves the fewest failed checks. */
+function findCulprit(verifier: Verifier, context: BlameContext, wanted: string): Culprit | undefined {
+  let best: Culprit | undefined;
+  for (const step of listSuspects(context, wanted))
+    for (const prove of [proveRepetition, proveReplay]) {
+      const gain = tryWithinBudget(() => prove(verifier, context, step, wanted));
+      if (gain && (!best || gain.remaining < best.remaining)) best = { ...gain, step };
+      if (best?.remaining === 0) return best;
     }
   return best;
 }
 
-/** The longest one repairs most, but it can have a command that fails when it runs again. */
-function typeShortRepetition(verifier: Verifier, repetitions: readonly Repetition[]): TypedRepair | undefined {
-  for (const { corrected } of repetitions.filter((each) => each.corrected.length <= maxShownLines).reverse()) {
-    const typed = createTypist(verifier).proveTyped(corrected.map((command) => ({ command })));
-    if (typed) return typed;
-  }
-  return undefined;
-}
-
 function explainCommand(verifier: Verifier, context: BlameContext, wanted: string): Statement | undefined {
-  const found = proveRepetition(verifier, context, wanted);
-  if (!found) return undefined;
+  const culprit = findCulprit(verifier, context, wanted);
+  if (!culprit) return undefined;
 
-  const { step, steps } = found;
+  const { step } = culprit;
+  const { steps = [], corrected = [] } = proposeRepetition(context, step, wanted) ?? {};
   const isResult = (edit: Difference): boolean =>
     isAnswerFile(context.task, edit) && steps.some((each) => each === findWriter(context.work, edit));
   const isQuery = listWrites(step).length === 0 && !hasError(step);
   const answer = isQuery ? context.comparison.differences.find(isResult) : undefined;
   const where = answer ? nameSubject(verifier, answer) : nameStep(step);
-  const what: Phrase = answer
-    ? phrase('origin.noNamespace', { step: nameStep(step), subject: where, wanted })
-    : phrase('origin.unscoped', { step: nameStep(step), wanted });
   return {
-    ...describeSlip(verifier, context, found, wanted),
+    ...describeSlip(context, step, culprit, wanted),
     key: `${answer ? signatureOf(answer) : step.line} namespace`,
     subjects: answer ? [answer.subject] : [],
     where,
-    what: [what],
-    typeRepair: () => typeShortRepetition(verifier, listRepetitions(context, step, wanted)),
+    what: [
+      answer
+        ? phrase('origin.noNamespace', { step: nameStep(step), subject: where, wanted })
+        : phrase('origin.unscoped', { step: nameStep(step), wanted }),
+    ],
+    typeRepair: () =>
+      corrected.length > 0 ? createTypist(verifier).proveTyped(corrected.map((command) => ({ command }))) : undefined,
   };
 }
 
@@ -113,7 +121,7 @@ function explainScript(verifier: Verifier, context: BlameContext, wanted: string
     const where = nameSubject(verifier, edit);
     const draft = { ...context, script: undefined, recreated: [] };
     return {
-      ...describeSlip(verifier, context, { step: findWriter(work, answer), proof }, wanted),
+      ...describeSlip(context, findWriter(work, answer), measure(verifier, proof), wanted),
       key: `${signatureOf(edit)} namespace`,
       subjects: [subject],
       where,

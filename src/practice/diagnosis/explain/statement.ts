@@ -21,7 +21,7 @@ export interface Statement
   /** The commands of the solution that the repair runs. */
   commands?: readonly ScriptStep[];
   gain?: Diagnosis['gain'];
-  /** The correction of the `slip`, unless that is a move. `gain` is what another trial, such as one with Helm, has proved. */
+  /** The correction of the `slip`, unless that is a move. `gain` is what a trial of its own has proved. */
   correction?: { edits?: readonly Difference[]; lines?: readonly string[]; gain?: number | undefined } | undefined;
   /** Set if a command has failed, and the task states the answer. Slow. Returns undefined unless it is a near miss. */
   typeCorrection?: (() => TypedRepair | undefined) | undefined;

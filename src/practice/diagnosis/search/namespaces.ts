@@ -1,35 +1,48 @@
 // Proposes the user's own commands again, with the namespace that they lack.
+
+import type { ClusterState } from '#cluster/index.ts';
 import { listStoredObjects } from '#cluster/storedObjects.ts';
 import type { ObjectTarget, ProgramRun } from '#lib/effects.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { findSimpleCommands, type SimpleCommand } from '#linux/shell/syntaxTree.ts';
 import { statesValue } from '../../labs/stated.ts';
-import { findNamedValue } from '../../why/commandLine.ts';
 import { isClientName, setNamespace } from '../../why/input/retries.ts';
 import { hasError, isAttempt, listWrites } from '../blame/attempts.ts';
 import type { BlameContext } from '../blame/index.ts';
+import { toPlace } from '../blame/writers.ts';
+import type { Difference } from '../compare/difference.ts';
 import { objectsOf, parseObjectId } from '../compare/objects.ts';
-import { isWait } from '../lines.ts';
+import { findFile } from '../files.ts';
+import { isShellSetup, selectEffectiveLines } from '../lines.ts';
 import type { WorkStep } from '../types.ts';
 import { prepares } from './preparation.ts';
 
 /** The same commands with and without the namespace. */
-export interface Repetition {
-  steps: readonly WorkStep[];
+interface Lines {
   corrected: readonly string[];
   typed: readonly string[];
 }
 
-const maxSuspects = 3;
-const maxRepeatedSteps = 12;
+/** Runs in the present state. */
+export interface Repetition extends Lines {
+  steps: readonly WorkStep[];
+}
 
-/** Returns the namespaces that the task states and its solution works in. */
-export function listWantedNamespaces({ task: { lab }, comparison }: BlameContext): string[] {
-  const used = comparison.reference.steps.flatMap(({ effects }) => [
-    ...(effects?.programs ?? []).map(({ argv }) => findNamedValue(argv, '-n') ?? findNamedValue(argv, '--namespace')),
-    ...(effects?.writes ?? []).map(({ namespace }) => namespace),
-  ]);
-  const names = new Set([lab.namespace, ...used].flatMap((name) => name ?? []));
+/** Runs in an earlier state, after the `edits` have given it the files that the user has saved since. */
+export interface Replay extends Lines {
+  state: ClusterState;
+  edits: readonly Difference[];
+}
+
+const maxSuspects = 3;
+
+/** In seconds. The user may have waited for a Pod between two commands. */
+const maxPause = 20;
+
+/** Returns the namespaces that the task states, its own first. */
+export function listWantedNamespaces({ task: { lab }, work }: BlameContext): string[] {
+  const existing = listStoredObjects(work.state, 'Namespace').map(({ metadata }) => metadata.name);
+  const names = new Set([lab.namespace ?? 'default', ...existing]);
   return [...names].filter((name) => name !== 'default' && statesValue(lab, name));
 }
 
@@ -57,7 +70,8 @@ export function addNamespace(script: string, namespace: string): string {
 
 const isUnscopedRun = ({ argv }: ProgramRun): boolean => isClientName(argv[0] ?? '') && lacksNamespace(argv);
 
-const isAssignment = ({ line }: WorkStep): boolean => /^\w+=/.test(line);
+/** Whether a step sets a variable or defines a function. */
+const isAssignment = ({ line }: WorkStep): boolean => /^\w+(=| ?\(\))/.test(line);
 
 /** Whether a step may be about an object of that namespace, and not only about a node or the user's own test Pod. */
 function aimsAt({ work, comparison }: BlameContext, { effects }: WorkStep, wanted: string): boolean {
@@ -84,7 +98,7 @@ function mayLackNamespace(context: BlameContext, step: WorkStep, wanted: string)
 /** Returns the latest steps that may have run in another namespace, the last one first. */
 export const listSuspects = (context: BlameContext, wanted: string): WorkStep[] =>
   context.work.steps
-    .filter((step) => mayLackNamespace(context, step, wanted))
+    .filter((step) => mayLackNamespace(context, step, wanted) && addNamespace(step.line, wanted) !== step.line)
     .slice(-maxSuspects)
     .reverse();
 
@@ -106,7 +120,7 @@ function isRedone({ attempts }: BlameContext, step: WorkStep, later: readonly Wo
   const paths = step.effects?.filesWritten.map(({ path }) => path) ?? [];
   const overwrites = (other: WorkStep): boolean =>
     !prepares(step, [other]) && (other.effects?.filesWritten.some(({ path }) => paths.includes(path)) ?? false);
-  const isRepeated = hasError(step) && !attempts.unresolved.includes(step);
+  const isRepeated = hasError(step) && isAttempt(step) && !attempts.unresolved.includes(step);
   return isRepeated || attempts.isSuperseded(step) || later.some(overwrites);
 }
 
@@ -118,33 +132,66 @@ function addAssignments({ work }: BlameContext, chosen: readonly WorkStep[]): Wo
   return steps;
 }
 
-/** Proposes the step with those that use its result, and then with all the work after it. */
-export function listRepetitions(context: BlameContext, step: WorkStep, wanted: string): Repetition[] {
-  const { work, attempts } = context;
-  const later = work.steps.slice(work.steps.indexOf(step) + 1);
-  const commands = later.filter(({ kind }) => kind === 'command');
+/** Corrects the step, and the later ones that have the same mistake. */
+function correctSteps(context: BlameContext, step: WorkStep, wanted: string): (each: WorkStep) => string {
+  const { steps } = context.work;
+  const affected = steps.slice(steps.indexOf(step)).filter((each) => mayLackNamespace(context, each, wanted));
+  return (each) => (affected.includes(each) ? addNamespace(each.line, wanted) : each.line);
+}
+
+/** Proposes the step together with the commands that use its result. */
+export function proposeRepetition(context: BlameContext, step: WorkStep, wanted: string): Repetition | undefined {
+  const later = context.work.steps.slice(context.work.steps.indexOf(step) + 1);
+  if (isRedone(context, step, later)) return undefined;
 
   const dependent = [step];
-  for (const each of commands) if (dependent.some((earlier) => prepares(earlier, [each]))) dependent.push(each);
-  const isWork = (each: WorkStep): boolean =>
-    isWait(each.line) || (hasError(each) ? attempts.unresolved.includes(each) : isAttempt(each));
-  const all = [step, ...commands.filter((each) => dependent.includes(each) || isWork(each))];
+  for (const each of later)
+    if (each.kind === 'command' && dependent.some((earlier) => prepares(earlier, [each]))) dependent.push(each);
 
-  // What the user has done in an editor cannot be repeated, and may have replaced the result of the step.
-  const hasEditor = commands.length < later.length || all.some((each) => listWrites(each)[0]?.verb === 'edit');
-  const choices = [...(isRedone(context, step, later) ? [] : [dependent]), ...(hasEditor ? [] : [all])];
-
+  const steps = addAssignments(context, dependent);
   const deletions = listDeletions(context, step, wanted);
-  const correct = (each: WorkStep): string =>
-    work.steps.indexOf(each) >= work.steps.indexOf(step) && mayLackNamespace(context, each, wanted)
-      ? addNamespace(each.line, wanted)
-      : each.line;
-  return choices
-    .filter(({ length }) => length <= maxRepeatedSteps && correct(step) !== step.line)
-    .map((chosen) => addAssignments(context, chosen))
-    .map((steps) => ({
-      steps,
-      corrected: [...deletions, ...steps.map(correct)],
-      typed: [...deletions, ...steps.map(({ line }) => line)],
-    }));
+  return {
+    steps,
+    corrected: [...deletions, ...steps.map(correctSteps(context, step, wanted))],
+    typed: [...deletions, ...steps.map(({ line }) => line)],
+  };
+}
+
+/** Proposes all the work from the step on, because later commands may have built on its failure, or made it final. */
+export function proposeReplay(context: BlameContext, step: WorkStep, wanted: string): Replay | undefined {
+  const { work } = context;
+  const index = work.steps.indexOf(step);
+  const later = work.steps.slice(index);
+  // The record does not have what the user has typed into `kubectl edit`.
+  if (later.some((each) => listWrites(each).some(({ verb, status }) => verb === 'edit' && status === 0)))
+    return undefined;
+
+  const state = later.find((each) => each.loadBefore())?.loadBefore() ?? work.state;
+  const edits = later
+    .flatMap(({ kind, effects }) => (kind === 'save' ? (effects?.filesWritten ?? []) : []))
+    .map((file) => toPlace(work.state, file))
+    .map(
+      (place): Difference => ({
+        ...place,
+        type: 'file',
+        mine: findFile(state, place),
+        reference: findFile(work.state, place),
+      }),
+    );
+
+  const setup = work.steps.slice(0, index).flatMap(({ line }) => (isShellSetup(line) ? line : []));
+  const effective = selectEffectiveLines(later.map(({ line }) => line));
+  const commands = later.filter((each) => each === step || (each.kind === 'command' && effective.has(each.line)));
+  const pauseBefore = ({ at }: WorkStep, i: number): string =>
+    `sleep ${Math.min(maxPause, Math.round(Math.abs(at - (commands[i - 1]?.at ?? at)) / 1000))}`;
+  const listLines = (lineOf: (each: WorkStep) => string): string[] => [
+    ...setup,
+    ...commands.flatMap((each, i) => [pauseBefore(each, i), lineOf(each)]),
+  ];
+  return {
+    state,
+    edits,
+    corrected: listLines(correctSteps(context, step, wanted)),
+    typed: listLines(({ line }) => line),
+  };
 }

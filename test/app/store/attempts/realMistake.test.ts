@@ -231,6 +231,24 @@ describe('a missing -n', () => {
     expect(text).toMatchSnapshot();
   });
 
+  it('is a slip if it cannot be corrected any more, and the user has written files in an editor since', async () => {
+    const freeze = `kubectl patch configmap prices -n shop -p '{"immutable":true}'`;
+    const setPrice = `kubectl patch configmap prices -n shop -p '{"data":{"apple":"6"}}'`;
+    const frozen: Item = [
+      'In `shop`, double the price of `apple`, and then make the prices immutable.',
+      `${setPrice}\n${freeze}`,
+      hasObject('configmaps', 'prices', 'object.data.apple == "6" && object.?immutable.orValue(false)'),
+    ];
+    const lab = defineLab([frozen]);
+    const user = new AttemptFixture([lab]);
+    user.terminal.install('vi', 'echo "immutable: true" > "$1"');
+    user.session.startTest(lab.id);
+    await user.type(unscoped(setPrice), 'vi freeze.yaml', 'kubectl patch cm prices -n shop --patch-file freeze.yaml');
+    user.session.reviews.addDiagnosis(user.session.submit());
+
+    expect(user.store.readProgress().attempts[0]?.slips).toMatchObject([{ kind: 'namespace', points: 100 }]);
+  });
+
   it('is not the mistake if the user has set another value in an editor since', async () => {
     const lab = defineLab([replicas], { prepare: [...offers.prepare, createWeb] });
     const editor = 'sed "s/^  replicas: 1/  replicas: 2/" "$1" > "$OUT/new"; cat "$OUT/new" > "$1"';
@@ -394,6 +412,7 @@ describe('the cost of a slip', () => {
     '',
     { kind: 'unchanged', resource: 'configmaps', namespace: 'shop', name: 'prices' },
   ];
+  const scaledChart: Item = [chart[0], chart[1], hasObject('deployments.apps', 'keeper', 'object.spec.replicas == 2')];
   const onOtherHost = (line: string): string => line.replace('node01', 'controlplane');
   const inDefault = (line: string): string => line.replace(' -n shop', '');
 
@@ -408,7 +427,7 @@ describe('the cost of a slip', () => {
       [inDefault(createAccount), 'kubectl delete configmap prices -n shop'],
     ],
     ['a release in another namespace', [chart], [addRepository, inDefault(install)]],
-    ['such a release without a value', [chart], [addRepository, inDefault(install).replace(/ --set .*/, '')]],
+    ['such a release without a value', [scaledChart], [addRepository, inDefault(install).replace(/ --set .*/, '')]],
   ])('is measured with %s', async (_, items, lines) => {
     const { slips, listLosses } = await submit(defineLab(items), ...lines);
 
