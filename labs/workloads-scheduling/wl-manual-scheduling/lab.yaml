@@ -92,8 +92,10 @@ checks:
     with:
       schedulers: {resource: pods, namespace: kube-system, selector: component=kube-scheduler}
     ever:
-      - that: object != null && nodeName(object) == "__NODE__" && !schedulers.exists(s, containerStatuses(s).exists(c, has(c.state.running)))
-        expect: pinned on __NODE__ while kube-scheduler is stopped
+      - that: >-
+          object != null && nodeName(object) == "__NODE__" && object.status.phase == "Pending" &&
+          !schedulers.exists(s, containerStatuses(s).exists(c, has(c.state.running)))
+        expect: pinned being assigned to __NODE__ while kube-scheduler is stopped
         found: *state
   - id: pinned
     kind: converge
