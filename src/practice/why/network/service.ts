@@ -34,7 +34,7 @@ const servesService = (pod: Pod, service: Service, context: WhyContext): boolean
     resolveEndpointPorts(pod, service).some((each) => each.port === port),
   );
 
-/** Returns undefined unless the selector also matches Pods of another workload, which do serve the Service. */
+/** Returns undefined unless the selector also matches Pods of another workload, which do serve these ports. */
 function explainStrayPod(pod: Pod, service: Service, context: WhyContext): Cause | undefined {
   const labels = locateInPod(pod, 'metadata.labels', context);
   const serving = podsOfService(service, context.client.list('pods', { namespace: pod.metadata.namespace ?? '' })).find(
@@ -70,12 +70,13 @@ export function explainClosedPort(pod: Pod, port: number, service: Service | und
   const steps = isVisible
     ? [step(sentence('network.refuses', params), `nc -zv -w 2 ${ip} ${port}`, 'refused', host.name)]
     : [];
-  const stray = service && explainStrayPod(pod, service, context);
-  if (stray) return { steps, cause: stray };
-
   const index = service?.spec.ports?.findIndex(
     (each) => resolveEndpointPorts(pod, { ...service, spec: { ports: [each] } })[0]?.port === port,
   );
+  const ports = service?.spec.ports?.filter((_, i) => i === index);
+  const stray = service && explainStrayPod(pod, { ...service, spec: { ...service.spec, ports } }, context);
+  if (stray) return { steps, cause: stray };
+
   const isNamed = typeof service?.spec.ports?.[index ?? 0]?.targetPort === 'string';
   const where = service
     ? [locate(service, `spec.ports[${Math.max(index ?? 0, 0)}].targetPort`)]
