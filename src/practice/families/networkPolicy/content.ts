@@ -77,7 +77,7 @@ export const listBluntMistakes = (policy: Policy): TaskScript[] =>
       }),
     mistakeScript({
       name: 'default-namespace',
-      effect: 'is created in the `default` namespace, where it selects the wrong Pods',
+      effect: 'is created in the `default` namespace, so it does not apply to the Pods of the task',
       result: { ...policy, namespace: 'default' },
     }),
   ]);

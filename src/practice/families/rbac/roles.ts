@@ -210,7 +210,7 @@ export const createScopeCheck = (subject: Subject, accesses: readonly Access[]):
   id: 'scope',
   kind: 'authz',
   title: 'The permissions do not apply in other namespaces',
-  why: 'A ClusterRoleBinding grants its role in every namespace.',
+  why: 'A RoleBinding grants its role in its own namespace, and a ClusterRoleBinding in every namespace.',
   weight: 5,
   ...identityOf(subject),
   deny: requestsOf(accesses, 'default'),

@@ -65,7 +65,7 @@ function createExpansionChecks({
       kept: true,
     },
     protectStorage(
-      'The PVC is not recreated, and the other storage objects are unchanged',
+      'The PVC is not recreated, and the objects that the task protects are unchanged',
       { resource: 'persistentvolumeclaims', namespace, name: claim.name, fields: [] },
       { resource: 'persistentvolumeclaims', namespace, except: [claim.name] },
       { resource: 'persistentvolumes' },

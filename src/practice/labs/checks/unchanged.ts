@@ -55,6 +55,13 @@ function comparableFields(object: KubeObject): Json {
 const reportChanges = (expected: string, changes: readonly FieldDifference[]): Finding[] =>
   changes.length > 0 ? [{ expected, found: describeDifferences(changes), slip: 'changed' }] : [];
 
+/** Returns the keys of a path, and the names of the list entries on it, by which a condition selects them. */
+function listPathWords(object: KubeObject, path: string): string[] {
+  const keys = path.match(/\w+/g) ?? [];
+  const nameAt = (i: number): string => String(getAtPath(object, keys.slice(0, i + 1))?.name ?? '');
+  return keys.flatMap((key, i) => (/^\d+$/.test(key) ? (nameAt(i).match(/\w+/g) ?? []) : key));
+}
+
 /** A condition permits some changes, so the finding lists those whose paths share the most words with it. */
 function evaluateCondition(
   { that, expect }: NonNullable<UnchangedSpec['condition']>,
@@ -68,7 +75,7 @@ function evaluateCondition(
     ...(words.has('status') ? listDifferences(old.status, object.status, 'status') : []),
   ];
   const relevanceOf = ({ path }: FieldDifference): number =>
-    (path.match(/[A-Za-z]\w*/g) ?? []).filter((word) => words.has(word)).length;
+    listPathWords(object, path).filter((word) => words.has(word)).length;
   const highest = Math.max(...changes.map(relevanceOf));
   const relevant = changes.filter((change) => relevanceOf(change) === highest);
   return [{ expected: expect, found: describeDifferences(relevant) || 'it was modified', slip: 'changed' }];
