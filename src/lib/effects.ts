@@ -120,6 +120,10 @@ const maxErrorOutput = 8 * 1024;
 
 const shorten = (text: string): string => (text.length > maxTextLength ? `${text.slice(0, maxTextLength)}…` : text);
 
+/** An error can quote a whole object, and name its cause only after that. */
+const shortenMessage = (text: string): string =>
+  text.length > maxTextLength ? `${text.slice(0, maxTextLength / 2)}…${text.slice(-maxTextLength / 2)}` : text;
+
 /** Files that are written as a side effect of commands that change nothing else. */
 export const isIncidentalFile = (path: string): boolean =>
   /\/\.bash_history$|\/\.kube\/cache\b|\/\.ssh\/known_hosts$|^\/tmp\/kubectl-edit-|^\/dev\//.test(path);
@@ -258,7 +262,7 @@ export class EffectLog {
 
     this.openedFiles.clear();
     const quote = (text: string | undefined): ProgramMessage | undefined =>
-      text === undefined ? undefined : { program, text: shorten(text) };
+      text === undefined ? undefined : { program, text: shortenMessage(text) };
     this.add('programs', program);
     if (run.status !== 0) this.error ??= quote(output.error);
     this.warning ??= quote(output.warning);

@@ -29,6 +29,7 @@ import { recordReference, type ScriptRun } from './scripts.ts';
 import { compareWith } from './search/comparison.ts';
 import { RepairSearch } from './search/index.ts';
 import { findIrreversibleCheck } from './search/irreversible.ts';
+import { prepares } from './search/preparation.ts';
 import { nameRequirement } from './text/requirements.ts';
 import { type TaskDocs, teach } from './text/teaching.ts';
 import { withInputs } from './trial.ts';
@@ -95,11 +96,11 @@ function searchMistake(
   return { ...statement, what, typeRepair };
 }
 
-/** The oldest mistake comes first, unless correcting the later one repairs everything. */
-const isEarlierMistake = ({ steps }: Work, found: Statement | undefined, { step, unexplained }: Statement): boolean =>
-  found?.kind === 'mistake' &&
-  !!unexplained &&
-  steps.slice(0, step && steps.indexOf(step)).some((each) => each === found.step);
+/** The oldest mistake comes first, unless it is in the input of the later one, or correcting that repairs everything. */
+function isEarlierMistake({ steps }: Work, found: Statement | undefined, { step, unexplained }: Statement): boolean {
+  if (found?.kind !== 'mistake' || !found.step || !step || !unexplained) return false;
+  return steps.indexOf(found.step) < steps.indexOf(step) && !prepares(found.step, [step]);
+}
 
 function explainFailures(
   verifier: Verifier,

@@ -172,6 +172,17 @@ export class Verifier {
     return trial;
   }
 
+  /** Returns the lines that have had an error. */
+  private runLines(cluster: Cluster, lines: readonly string[]): string[] {
+    const runLine = openShell(cluster, waits.command * 1000);
+    const failed = lines.filter((line) => {
+      this.checkBudget();
+      return runLine(line).effects?.error;
+    });
+    cluster.advance(cluster.now + waits.short * 1000);
+    return failed;
+  }
+
   /** Without edits and lines, the trial only waits. */
   private run(edits: readonly Difference[], lines: readonly string[] = []): Trial {
     const key = JSON.stringify([edits.map((each) => JSON.stringify(each)).sort(), lines]);
@@ -183,14 +194,8 @@ export class Verifier {
     const edited = lines.length > 0 && edits.length > 0 && this.run(edits);
     const trial = edited ? { ...edited, cluster: forkCluster(edited.cluster.state) } : applyEdits(this.state, edits);
     const { cluster } = trial;
-    if (lines.length > 0) {
-      const runLine = openShell(cluster, waits.command * 1000);
-      for (const line of lines) {
-        this.checkBudget();
-        runLine(line);
-      }
-      cluster.advance(cluster.now + waits.short * 1000);
-    } else if (edits.length === 0) cluster.advance(cluster.now + waits.long * 1000);
+    if (lines.length > 0) this.runLines(cluster, lines);
+    else if (edits.length === 0) cluster.advance(cluster.now + waits.long * 1000);
 
     this.shared.trials.set(key, trial);
     return trial;
@@ -320,13 +325,18 @@ export class Verifier {
     return proven && { ...proven, remaining: remaining.length };
   }
 
-  /** Runs edits and lines in an earlier state. Returns the points that they gain over the user's own work since. */
-  replay(earlier: ClusterState, edits: readonly Difference[], lines: readonly string[]): Gain {
-    const { task, state, budget, failed, results, shared } = this;
-    const { cluster } = new Verifier(task, earlier, budget, failed, { ...shared, trials: new Map() }).run(edits, lines);
+  /** Runs edits and lines in this or an earlier state, and compares the result with the user's. `failedLines` have had an error. */
+  replay(
+    earlier: ClusterState,
+    edits: readonly Difference[],
+    lines: readonly string[],
+  ): Gain & { failedLines: string[] } {
+    const { task, state, results } = this;
+    const { cluster } = applyEdits(earlier, edits);
+    const failedLines = this.runLines(cluster, lines);
     const failures = this.listFailed(cluster, task.lab.checks);
     const points = countPoints(task, cluster.state, failures) - countPoints(task, state, results);
-    return { points, remaining: failures.length };
+    return { points, remaining: failures.length, failedLines };
   }
 
   /** For a place that the lines of a repair have changed. `undo` puts the user's value back afterward. */

@@ -1,6 +1,7 @@
 // The user's readiness, plan and statistics, and the export and import of the progress.
 import { didYouMean } from '#lib/formats/editDistance.ts';
 import { chooseIncidentSeed, type Drill, type IncidentOptions, type LabOutline } from '../labs/index.ts';
+import type { SavedSlip } from '../labs/slips.ts';
 import {
   dailyMinutesRange,
   type ExamRecord,
@@ -138,9 +139,13 @@ export class ProgressTracker {
     const own = answers.findLast((one) => one.kind === 'task' && one.lab === lab && one.at >= startedAt - 1);
     const { made, cleared } = findSlipChanges(answers, (answer) => answer === own);
     const countOf = (kind: string): number => made.find((slip) => slip.kind === kind)?.count ?? 1;
+    // The attempt keeps a slip that the user has repaired, but the result is about the present state.
+    const diagnosed =
+      opened?.attempt === undefined ? undefined : this.store.attempts?.readDiagnosis(opened.attempt)?.slips;
+    const isPresent = ({ kind }: SavedSlip): boolean => (diagnosed ?? slips).some((each) => each.kind === kind);
     const hasEnded = (solvedAt ?? testTime) !== undefined;
     return {
-      made: slips.map((slip) => ({ ...slip, count: countOf(slip.kind) })),
+      made: slips.filter(isPresent).map((slip) => ({ ...slip, count: countOf(slip.kind) })),
       cleared: hasEnded ? cleared : [],
     };
   }

@@ -1,13 +1,15 @@
 // A diagnosis tells a slip from a gap, keeps a choice open, and shows only a repair that the task allows.
-import { it } from 'vitest';
-import { recordScript } from '#practice/diagnosis/scripts.ts';
+import { expect, it } from 'vitest';
+import { forkCluster, recordLines, recordScript } from '#practice/diagnosis/scripts.ts';
+import { listFailures } from '#practice/diagnosis/trial.ts';
+import { createCheckContext, explainCheck } from '#practice/diagnosis/why/checks.ts';
 import { parseGeneratedId } from '#practice/families/id.ts';
 import { generateTask } from '#practice/families/index.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { reviewLabs } from '../../app/store/attempts/reviewLab.ts';
 import { expectMasked } from '../../masks.ts';
 import { fillFirstValues, getTask } from '../../tasks/catalog.ts';
-import { createIncidentWith, prepareIncident } from '../labs/incidents/proof.ts';
+import { createIncident, createIncidentWith, prepareIncident } from '../labs/incidents/proof.ts';
 import { formatDiagnosis, ScriptedTask } from './scripts.ts';
 
 const createCheck = (id: string, resource: string, namespace: string, that: string) => ({
@@ -68,6 +70,7 @@ it('counts a wrong key of a selector as one gap', () => {
 
 it.each([
   ['does not name the draft that is still to be chosen', 'sn-netpol-replace-open', 'only-deleted.sh'],
+  ['does not blame -n for a draft that names its namespaces', 'sn-netpol-choose-file', 'service-port.sh'],
   ['replaces a wrong draft instead of editing it', 'sn-netpol-choose-file', 'either.sh'],
   ['embeds a certificate with a command', 'gen-rbac/kubeconfig', 'broken-portable.sh'],
   ['creates the data of a Secret with a command', 'wl-image-pull-secret', 'generic.sh'],
@@ -125,4 +128,59 @@ sed -i '/namespace:/d' services.yaml
 kubectl create -f services.yaml
 sleep 60`;
   expectMasked(describeDiagnosis(new ScriptedTask(lab, prepareIncident(lab)), script)).toMatchSnapshot();
+});
+
+it('does not tell the story of a script that goes on to edit the same objects', () => {
+  const lab = getTask('sn-netpol-choose-file').load(0);
+  const edited = lab.wrong['either-edited.sh']!;
+  const task = new ScriptedTask({ ...lab, wrong: { 'either-edited.sh': edited } });
+
+  expect(task.diagnoseScript(edited).diagnosis?.concept).toMatch(/then edited/);
+  expect(task.diagnoseScript(lab.wrong['either.sh']!).diagnosis).toMatchObject({ kind: 'mistake', concept: undefined });
+});
+
+it.each([
+  ['in another namespace', ''],
+  ['in the right namespace', '-n handbook'],
+])('repairs a claim of an incident that was recreated too large, %s', (_, flag) => {
+  const lab = createIncident({ level: 1, seed: 755460 });
+  const script = `kubectl delete pvc attachments-data -n handbook
+echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: attachments-data}, spec: {accessModes: [ReadWriteOnce], \
+storageClassName: manual, resources: {requests: {storage: 3Gi}}}}' | kubectl apply ${flag} -f -
+sleep 30`;
+  expectMasked(describeDiagnosis(new ScriptedTask(lab, prepareIncident(lab)), script)).toMatchSnapshot();
+});
+
+it('blames the target port if only the other port of a Service has a stray Pod', () => {
+  const lab = generate('gen-services-2-755412');
+  const script = `echo '{apiVersion: v1, kind: Service, metadata: {name: shipping}, spec: {selector: {app: shipping}, \
+ports: [{name: http, port: 80, targetPort: 9000}, {name: metrics, port: 9100}]}}' | kubectl apply -n glacier -f -`;
+  const { task } = new ScriptedTask(lab);
+  const { state } = recordLines(task, [script, 'sleep 5']);
+  const result = listFailures(task, forkCluster(state)).find(({ title }) => title.endsWith('on port 9100'))!;
+  const spec = lab.checks.find(({ id }) => id === result.id)!;
+
+  expect(explainCheck(spec, result, lab, createCheckContext(state))?.cause?.text.key).toMatch(/network\.targetPort$/);
+});
+
+it('lists only the changes of the container that a condition protects', () => {
+  const { task } = new ScriptedTask(getTask('wl-resize-in-place').load(0));
+  const resize = (name: string): string =>
+    `kubectl -n weather patch pod forecast --subresource resize -p '{"spec":{"containers":[{"name":"${name}",\
+"resources":{"requests":{"cpu":"300m"},"limits":{"cpu":"300m"}}}]}}'`;
+  const { state } = recordLines(task, [resize('uploader'), resize('model')]);
+  const results = listFailures(task, forkCluster(state)).filter(({ kind }) => kind === 'unchanged');
+
+  expect(results.flatMap(({ findings }) => findings.map(({ found }) => found))).toMatchSnapshot();
+});
+
+it('quotes the end of a long error, which has its cause', () => {
+  const lab = getTask('st-expand-claim').load(0);
+  const script = `class=$(kubectl get pvc -A -o jsonpath='{..storageClassName}')
+kubectl get storageclass $class -o yaml | sed "s/^  name: .*/&\\n  allowVolumeExpansion: true/" | kubectl apply -f -`;
+  const { task } = new ScriptedTask(lab);
+
+  expect(recordScript(task, script).steps[1]?.effects?.error?.text).toMatch(
+    /….*unknown field "metadata.allowVolumeExpansion"$/,
+  );
 });

@@ -15,21 +15,17 @@ import {
   listWantedNamespaces,
   proposeRepetition,
   proposeReplay,
+  type Repetition,
 } from '../search/namespaces.ts';
 import { nameStep } from '../text/origins.ts';
 import { nameSubject } from '../text/places.ts';
 import type { WorkStep } from '../types.ts';
-import { type Gain, type ProvenRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
+import { type Gain, tryWithinBudget, type Verifier } from '../verifier.ts';
 import type { Statement } from './statement.ts';
 
 interface Culprit extends Gain {
   step: WorkStep;
 }
-
-const measure = (verifier: Verifier, proof: ProvenRepair): Gain => ({
-  points: verifier.measureGain(proof),
-  remaining: proof.remaining,
-});
 
 function describeSlip(
   { work }: BlameContext,
@@ -48,30 +44,24 @@ function describeSlip(
   };
 }
 
-/** The lines may gain a check only because they run again, so both proofs also run them as they were typed. */
-function proveRepetition(verifier: Verifier, context: BlameContext, step: WorkStep, wanted: string): Gain | undefined {
-  const repetition = proposeRepetition(context, step, wanted);
-  const proof = repetition && verifier.proveGain([], repetition.corrected);
-  if (!proof) return undefined;
+function proveGain(verifier: Verifier, repetition: Repetition, correctedLine: string): Gain | undefined {
+  const { state, edits, corrected, typed } = repetition;
+  const gain = verifier.replay(state, edits, corrected);
+  // A command that fails with the namespace has only done no harm.
+  if (gain.remaining >= verifier.failed.length || gain.failedLines.includes(correctedLine)) return undefined;
 
-  const { remaining = Number.POSITIVE_INFINITY } = verifier.proveGain([], repetition.typed) ?? {};
-  return proof.remaining < remaining ? measure(verifier, proof) : undefined;
-}
-
-function proveReplay(verifier: Verifier, context: BlameContext, step: WorkStep, wanted: string): Gain | undefined {
-  const replay = proposeReplay(context, step, wanted);
-  const gain = replay && verifier.replay(replay.state, replay.edits, replay.corrected);
-  if (!gain || gain.remaining >= verifier.failed.length) return undefined;
-
-  return gain.remaining < verifier.replay(replay.state, replay.edits, replay.typed).remaining ? gain : undefined;
+  // The lines may gain a check only because they run again.
+  return gain.remaining < verifier.replay(state, edits, typed).remaining ? gain : undefined;
 }
 
 /** Returns the step whose correction leaves the fewest failed checks. */
 function findCulprit(verifier: Verifier, context: BlameContext, wanted: string): Culprit | undefined {
   let best: Culprit | undefined;
   for (const step of listSuspects(context, wanted))
-    for (const prove of [proveRepetition, proveReplay]) {
-      const gain = tryWithinBudget(() => prove(verifier, context, step, wanted));
+    for (const propose of [proposeRepetition, proposeReplay]) {
+      const repetition = propose(context, step, wanted);
+      const gain =
+        repetition && tryWithinBudget(() => proveGain(verifier, repetition, addNamespace(step.line, wanted)));
       if (gain && (!best || gain.remaining < best.remaining)) best = { ...gain, step };
       if (best?.remaining === 0) return best;
     }
@@ -118,10 +108,11 @@ function explainScript(verifier: Verifier, context: BlameContext, wanted: string
     const proof = verifier.proveGain([edit]);
     if (!proof) continue;
 
+    const gain = { points: verifier.measureGain(proof), remaining: proof.remaining };
     const where = nameSubject(verifier, edit);
     const draft = { ...context, script: undefined, recreated: [] };
     return {
-      ...describeSlip(context, findWriter(work, answer), measure(verifier, proof), wanted),
+      ...describeSlip(context, findWriter(work, answer), gain, wanted),
       key: `${signatureOf(edit)} namespace`,
       subjects: [subject],
       where,

@@ -168,6 +168,9 @@ function explainTouchedFault(
   const type = (): TypedRepair | undefined => typeRepair(verifier, context, { groups: [proof.edits] });
   const own = proof.necessary.find(({ edit }) => !isRestart(edit) && changes.some((each) => isOwnValue(edit, each)));
   if (own) {
+    const misplaced = explainWrongNamespace(verifier, work, proof, own);
+    if (misplaced) return misplaced;
+
     const verdict = describeVerdict(judgeEdit(verifier, own, own.edit, true));
     const { unstated } = classifyChange(verifier, work, own);
     return { ...explainChange(verifier, work, own.edit, [verdict]), unstated, typeRepair: type };
@@ -258,6 +261,10 @@ export function explainOwnChanges(
   const { cause } = findFailureChain(verifier.state, verifier.task.lab, results) ?? {};
   const change = cause && changes.find((each) => endsAt(cause, each));
   if (!change) return undefined;
+
+  // The command that has written this value may also have repaired the fault, so undoing all of it has not helped.
+  const undone = undo([[change]]);
+  if (undone) return undone;
 
   const verdict = phrase('verdict.traced', { state: describeState(verifier, change) });
   return { ...explainChange(verifier, work, change, [verdict]), unstated: { edit: change, values: [] } };

@@ -17,21 +17,12 @@ import { isShellSetup, selectEffectiveLines } from '../lines.ts';
 import type { WorkStep } from '../types.ts';
 import { prepares } from './preparation.ts';
 
-/** The same commands with and without the namespace. */
-interface Lines {
-  corrected: readonly string[];
-  typed: readonly string[];
-}
-
-/** Runs in the present state. */
-export interface Repetition extends Lines {
-  steps: readonly WorkStep[];
-}
-
-/** Runs in an earlier state, after the `edits` have given it the files that the user has saved since. */
-export interface Replay extends Lines {
+/** The same commands with and without the namespace. They run in `state`, after the `edits`. */
+export interface Repetition {
   state: ClusterState;
   edits: readonly Difference[];
+  corrected: readonly string[];
+  typed: readonly string[];
 }
 
 const maxSuspects = 3;
@@ -91,7 +82,9 @@ function aimsAt({ work, comparison }: BlameContext, { effects }: WorkStep, wante
 function mayLackNamespace(context: BlameContext, step: WorkStep, wanted: string): boolean {
   const { programs = [], writes = [], filesWritten = [] } = step.effects ?? {};
   const hasResult = isAttempt(step) || filesWritten.length > 0 || isAssignment(step);
-  const isInPlace = writes.length > 0 && writes.every(({ namespace }) => (namespace || wanted) === wanted);
+  const isMeant = ({ namespace }: ObjectTarget): boolean =>
+    !namespace || (namespace !== 'default' && statesValue(context.task.lab, namespace));
+  const isInPlace = writes.length > 0 && writes.every(isMeant);
   return hasResult && programs.some(isUnscopedRun) && !isInPlace && aimsAt(context, step, wanted);
 }
 
@@ -140,7 +133,11 @@ function correctSteps(context: BlameContext, step: WorkStep, wanted: string): (e
 }
 
 /** Proposes the step together with the commands that use its result. */
-export function proposeRepetition(context: BlameContext, step: WorkStep, wanted: string): Repetition | undefined {
+export function proposeRepetition(
+  context: BlameContext,
+  step: WorkStep,
+  wanted: string,
+): (Repetition & { steps: WorkStep[] }) | undefined {
   const later = context.work.steps.slice(context.work.steps.indexOf(step) + 1);
   if (isRedone(context, step, later)) return undefined;
 
@@ -152,13 +149,15 @@ export function proposeRepetition(context: BlameContext, step: WorkStep, wanted:
   const deletions = listDeletions(context, step, wanted);
   return {
     steps,
+    state: context.work.state,
+    edits: [],
     corrected: [...deletions, ...steps.map(correctSteps(context, step, wanted))],
     typed: [...deletions, ...steps.map(({ line }) => line)],
   };
 }
 
 /** Proposes all the work from the step on, because later commands may have built on its failure, or made it final. */
-export function proposeReplay(context: BlameContext, step: WorkStep, wanted: string): Replay | undefined {
+export function proposeReplay(context: BlameContext, step: WorkStep, wanted: string): Repetition | undefined {
   const { work } = context;
   const index = work.steps.indexOf(step);
   const later = work.steps.slice(index);
@@ -167,6 +166,7 @@ export function proposeReplay(context: BlameContext, step: WorkStep, wanted: str
     return undefined;
 
   const state = later.find((each) => each.loadBefore())?.loadBefore() ?? work.state;
+  // An editor does not run again, so its files are there from the start.
   const edits = later
     .flatMap(({ kind, effects }) => (kind === 'save' ? (effects?.filesWritten ?? []) : []))
     .map((file) => toPlace(work.state, file))

@@ -1,12 +1,13 @@
 // Finds the author's sentence for a mistake: that of a `wrong` script which makes the same one, and no other.
 
+import { deepEqual } from '#lib/json.ts';
 import { WorkBudget } from '#lib/sim/index.ts';
 import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import { listWrites } from '../blame/attempts.ts';
 import type { BlameContext, Origin } from '../blame/index.ts';
 import { listScriptWriters } from '../blame/writers.ts';
 import { type Difference, isRestart, isSameSubject, pathOf, signatureOf } from '../compare/difference.ts';
-import { listStateDifferences } from '../compare/index.ts';
+import { listStateDifferences, readDocument } from '../compare/index.ts';
 import { subtract } from '../compare/values.ts';
 import { isAnswerFile } from '../files.ts';
 import { describeScripts } from '../knownMistakes.ts';
@@ -83,8 +84,13 @@ export function findConcept(
     const same = traces.flatMap((trace) => others.find((each) => signatureOf(each) === signatureOf(trace)) ?? []);
     if (same.length === 0 || same.length < traces.length) return false;
 
+    // That an object exists does not show the later steps of a script that goes on to change it.
+    const writers = listScriptWriters(run, edit);
+    const [own, scripted] = [work, run].map(({ state }) => readDocument(state, edit));
+    if (edit.type === 'object' && writers.length > 1 && !deepEqual(own, scripted)) return false;
+
     // Many commands write the same answer, such as an empty one.
-    const writer = listScriptWriters(run, edit).at(-1);
+    const writer = writers.at(-1);
     const flags = listFlags(writer);
     const hasOtherFlags = intended.some((flag) => flags.includes(flag) !== typed.includes(flag));
 

@@ -1,6 +1,6 @@
 // The table of common traps. Each row selects, by field and by value, a sentence that explains the rule behind a mistake.
 import type { Origin } from '../blame/index.ts';
-import { type Difference, isExtra, isMissing, pathOf } from '../compare/difference.ts';
+import { type Difference, isExtra, isMissing, isRestart, pathOf } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { isEnablement } from '../files.ts';
 import { phrase } from '../phrases.ts';
@@ -79,7 +79,11 @@ const traps: Readonly<Record<string, Trap>> = {
   namespace: [/^(object|release) /, isInDefault],
   enable: [/^restart /, ({ origin }) => origin.kind === 'reconfigured' && isEnablement(origin.configuration)],
   daemonReload: [/^restart /, followsChangeOf(/\/systemd\//)],
-  environment: [/^restart /, followsChangeOf(/^(ConfigMap|Secret)\//)],
+  environment: [
+    /^restart /,
+    (facts) =>
+      !(isRestart(facts.edit) && facts.edit.method === 'rescale') && followsChangeOf(/^(ConfigMap|Secret)\//)(facts),
+  ],
   staticPodPath: [
     /^file /,
     ({ edit, origin }) =>

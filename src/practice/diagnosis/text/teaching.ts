@@ -146,9 +146,10 @@ function describeGap(
     terms.length > 0
       ? [...new Set([...ofConstraint, ...selectRule(texts, terms, hasNoAnswer)])]
       : [...reasons.filter(hasNoAnswer), ...hints.filter(hasNoAnswer).slice(0, 1)];
-  // Other texts would only lead to a hidden fault.
+  // Beside a rule for the field, other texts are about what the user has got right. They can also lead to a hidden fault.
+  const isSelective = terms.length > 0 && (rule.length > 0 || hidesFault(lab));
   const isRelevant = (text: string): boolean =>
-    !hidesFault(lab) || terms.length === 0 || !hasNoAnswer(text) || terms.some((term) => namesTerm(text, term));
+    !isSelective || !hasNoAnswer(text) || terms.some((term) => namesTerm(text, term));
 
   return { rule, details: subtract(texts, rule).filter(isRelevant) };
 }

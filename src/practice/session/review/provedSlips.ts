@@ -27,7 +27,9 @@ function findCausingCommand(attempt: RecordedAttempt, check: string, kind: SlipK
   const hasFinding = (index: number): boolean | undefined => {
     const grade = attempt.computeGrade({ index });
     if (grade) attempt.setGrade({ index }, grade);
-    return grade?.checks.some(({ id, findings }) => id === check && findings.some(({ slip }) => slip === kind));
+    return grade?.checks.some(
+      ({ id, findings }) => id === check && findings.some((finding) => slipKindOf(finding, attempt.lab.task) === kind),
+    );
   };
   let before = 0;
   let after = attempt.checkpoints.length - 1;

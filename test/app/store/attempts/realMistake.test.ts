@@ -261,6 +261,69 @@ describe('a missing -n', () => {
     expect([diagnosis?.command, diagnosis?.slip]).toEqual([2, undefined]);
   });
 
+  it.each([
+    [
+      'names another one',
+      "echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: offers, namespace: default}}' | kubectl apply -f -",
+    ],
+    ['would only fail in it', 'kubectl delete configmap notes'],
+  ])('is not the mistake of a harmful command that %s', async (_, line) => {
+    const keep: Item = [
+      'Leave `default` as it is.',
+      '',
+      hasOutput('base', 'kubectl get configmaps -o name | xargs', 'configmap/kube-root-ca.crt configmap/notes'),
+    ];
+    const absent: Item = [
+      'Add nothing to it.',
+      '',
+      { kind: 'absent', resource: 'configmaps', namespace: 'default', name: 'offers' },
+    ];
+    const lab = defineLab([stated, keep, absent], { prepare: [...offers.prepare, 'kubectl create configmap notes'] });
+    const { text } = await submit(lab, createOffers, line);
+
+    expect(text).toMatchSnapshot();
+  });
+
+  it('is named before a wrong value in the same manifest', async () => {
+    const keep: Item = [
+      'Add nothing to `default`.',
+      '',
+      { kind: 'absent', resource: 'configmaps', namespace: 'default', name: 'offers' },
+    ];
+    const exists: Item = ['Create the ConfigMap `offers` in `shop`.', createOffers, hasObject('configmaps', 'offers')];
+    const { text, slips } = await submit(
+      defineLab([keep, exists, ['Choose the greatest `size`.', '', isLarge], account]),
+      createAccount,
+      "echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: offers}, data: {size: small}}' > cm.yaml",
+      'kubectl apply -f cm.yaml',
+    );
+
+    expect({ text, slips }).toMatchSnapshot();
+  });
+
+  it('is not counted again below the result once it is repaired', async () => {
+    const { user, session } = await submit(defineLab([account, unstated]), unscoped(createAccount));
+    const listKinds = (): string[] => session.progress.slipsOfOpenLab().made.map(({ kind }) => kind);
+    expect(listKinds()).toEqual(['namespace']);
+
+    await user.type(createAccount, createOffers.replace('large', 'small'));
+    session.reviews.addDiagnosis(session.check());
+    expect(listKinds()).toEqual([]);
+  });
+
+  it('belongs to the wrong command, and not to an earlier one for another namespace of the task', async () => {
+    const inPublic = createAccount.replace('shop', 'kube-public');
+    const other: Item = ['Create it in `kube-public` too.', inPublic, { ...account[2], namespace: 'kube-public' }];
+    const { store } = await submit(
+      defineLab([unstated, account, other, ['Keep it.', '', account[2]]]),
+      createOffers.replace('large', 'small'),
+      inPublic,
+      unscoped(createAccount),
+    );
+
+    expect(store.readProgress().attempts[0]?.slips).toMatchObject([{ command: unscoped(createAccount) }]);
+  });
+
   it('is a slip in a task that hides its fault', async () => {
     const patch = `kubectl patch configmap prices -n shop -p '{"data":{"apple":"4"}}'`;
     const item: Item = [
