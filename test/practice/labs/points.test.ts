@@ -35,16 +35,85 @@ it.each([
   expect(gradeAfter(drawTask('gen-rbac', 197280), `printf '%s\\n' ${names} > accounts.txt`).points).toBe(points);
 });
 
-it.each([
-  ['limits', true],
-  ['limit', false],
-  ['requests', false],
-])('takes resources.%s.memory in a rendered chart as its limit: %s', (key, passed) => {
-  const values = `--set podLabels.team=analytics,resources.${key}.memory=128Mi`;
-  const script = `helm template ratings kiosk --repo http://charts.lab:8080 --version 0.9.1 -n prairie ${values} > ratings.yaml`;
-  const { results } = gradeAfter(drawTask('gen-packaging', 30414), script);
+const listFindings = ({ results }: LabScore): string[] =>
+  results.flatMap(({ id, findings }) => findings.map(({ found }) => `${id}: ${found}`));
 
-  expect(results.find(({ title }) => title.includes('memory limit'))?.passed).toBe(passed);
+const kiosk = 'ratings kiosk --repo http://charts.lab:8080 --version 0.9.1 -n prairie';
+const team = 'podLabels.team=analytics';
+const limit = 'resources.limits.memory';
+
+it.each([
+  [`${team},${limit}=128Mi`, []],
+  [`${team},${limit}=131072Ki`, []],
+  [
+    `${team},resources.limit.memory=128Mi`,
+    ['values-2: it is not set', 'other-values: Deployment ratings-kiosk has resources.limit.memory: 128Mi'],
+  ],
+  [
+    `${team},resources.requests.memory=128Mi`,
+    ['values-2: it is not set', 'other-values: Deployment ratings-kiosk has resources.requests.memory: 128Mi'],
+  ],
+  [
+    `${team},${limit}=256Mi,resources.requests.memory=128Mi`,
+    ['values-2: 256Mi', 'other-values: Deployment ratings-kiosk has resources.requests.memory: 128Mi'],
+  ],
+  [
+    `podAnnotations.team=analytics,${limit}=128Mi`,
+    [
+      'values: it is not set',
+      'other-values: Deployment ratings-kiosk has spec.template.metadata.annotations.team: analytics',
+    ],
+  ],
+  [
+    `podLabels.team=other,nodeSelector.team=analytics,${limit}=128Mi`,
+    ['values: other', 'other-values: Deployment ratings-kiosk has spec.template.spec.nodeSelector.team: analytics'],
+  ],
+])('reads the fields of a chart that is rendered with %s', (values, findings) => {
+  const script = `helm template ${kiosk} --set ${values} > ratings.yaml`;
+
+  expect(listFindings(gradeAfter(drawTask('gen-packaging', 30414), script))).toEqual(findings);
+});
+
+const flagship = 'shipping flagship --repo http://charts.lab:8080 --version 2.2.4 -n indigo --set crds.install=false';
+const scaled = `${flagship},bridge.replicaCount=3`;
+const unparsed = (error: string): string[] =>
+  ['shipping', 'values'].map((id) => `${id}: the file cannot be parsed: ${error}`);
+
+it.each([
+  ['the right values', `helm template ${scaled}`, []],
+  ['reformatted manifests', `helm template ${scaled} | yq -o json -I 0 | sed '1!i ---'`, []],
+  [
+    'the other component',
+    `helm template ${flagship},lookout.replicaCount=3`,
+    ['values: 1', 'other-values: Deployment shipping-flagship-lookout has spec.replicas: 3'],
+  ],
+  [
+    'both components',
+    `helm template ${scaled},lookout.replicaCount=3`,
+    ['other-values: Deployment shipping-flagship-lookout has spec.replicas: 3'],
+  ],
+  [
+    'an object without its namespace',
+    `helm template ${scaled} | sed '0,/namespace:/{/namespace:/d}'`,
+    ['shipping: it is not set, indigo'],
+  ],
+  [
+    'a dry run',
+    `helm install ${scaled} --dry-run`,
+    unparsed('the document that starts with "NAME: shipping" has no kind'),
+  ],
+  [
+    'a message',
+    `{ echo 'Rendered.'; helm template ${scaled}; }`,
+    unparsed('the document that starts with "Rendered." has no kind'),
+  ],
+  [
+    'invalid YAML',
+    `{ helm template ${scaled}; echo 'a: b: c'; }`,
+    unparsed('yaml: line 35: mapping values are not allowed in this context'),
+  ],
+])('grades a rendered chart with %s', (_, command, findings) => {
+  expect(listFindings(gradeAfter(drawTask('gen-packaging', 186), `${command} > shipping.yaml`))).toEqual(findings);
 });
 
 it('limits a policy that opens all egress', () => {

@@ -321,6 +321,7 @@ const cases: [expression: string, result: string][] = [
   ],
   ['cleanPath("/mnt//fast/./")', '/mnt/fast'],
   ['describeKeys({"data": {"a": "", "b": ""}})', 'only the keys a, b'],
+  ['fields({"a": {"b": [1, {"c": true}], "d": {}}, "e": null})', 'a.b[0]=1, a.b[1].c=true, e=null'],
   ['nginxDirectives(nginx.text)', 'server, listen 80, location /a#b, return 200 x; #y'],
 ];
 

@@ -1,14 +1,14 @@
 // The goals `install` and `template`: select a chart version and values, and install or render the chart.
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { CheckCondition } from '../../labs/checks/condition.ts';
-import { asSetting, expectNone, expectThat, type TaskCheck } from '../checks.ts';
+import { asSetting, type TaskCheck } from '../checks.ts';
 import type { TaskDraw } from '../draw.ts';
 import { defineGoal, type TaskContent, type TaskLevel } from '../family.ts';
 import { askForFile } from '../fileQuestions.ts';
 import { namespaceManifest, toYaml } from '../manifests.ts';
 import { script, stepComment, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
-import { code, gradedBy, paragraph, plainText, presentItems } from '../text.ts';
+import { code, gradedBy, paragraph, presentItems } from '../text.ts';
 import {
   addRepository,
   appVersions,
@@ -24,7 +24,6 @@ import {
   type HelmRelease,
   helmCommand,
   helmLink,
-  normalizeMemoryLimit,
   otherValuesConstraint,
   repository,
   showRelease,
@@ -33,6 +32,7 @@ import {
   unavailableScript,
   verifyReleaseStep,
 } from './release.ts';
+import { listRenderConditions } from './rendered.ts';
 
 interface InstallSpec {
   /** Its values are the result of `fileValues` and `flagValues`. */
@@ -50,7 +50,6 @@ const withoutCrds: ChartValue = {
   key: 'crds.install',
   value: 'false',
   effect: 'no CustomResourceDefinitions',
-  line: '',
 };
 
 function drawInstallSpec(draw: TaskDraw, level: TaskLevel): InstallSpec {
@@ -169,7 +168,7 @@ function buildInstallTask(spec: InstallSpec): TaskContent {
   const { release, hasNamespace, fileValues } = spec;
   const { version, values, command, explanation, shared, constraints } = describeInstall(spec);
   const flags = hasNamespace ? '' : '--create-namespace';
-  const extra = { key: 'image.pullPolicy', value: 'Always', effect: '', line: '' };
+  const extra = { key: 'image.pullPolicy', value: 'Always', effect: '' };
   const subtask: Subtask = {
     id: 'install',
     steps: [
@@ -241,30 +240,6 @@ export const installGoal = defineGoal<InstallSpec>({
   build: buildInstallTask,
 });
 
-/** Matches the lines of the manifests that no value affects, or that have a condition of their own. */
-const fixedLine =
-  '^(#|---$|[{][}]$|(metadata|labels|spec|selector|matchLabels|template|containers|ports|env|resources|limits):( [{][}])?$|' +
-  '(apiVersion|kind|namespace|containerPort|targetPort|helm.sh/chart|app.kubernetes.io/(instance|version|managed-by|component)): )';
-
-/** The other lines that the chart renders with its defaults, without quotes. */
-function listDefaultLines({ name, chart, version }: HelmRelease): string[] {
-  const fullName = `${name}-${chart}`;
-  const components = chart === 'flagship' ? ['bridge', 'lookout'] : [];
-  const names = [fullName, chart, 'http', 'GREETING', ...components.flatMap((each) => [each, `${fullName}-${each}`])];
-  const versions: readonly string[] = chartVersions[chart];
-  return [
-    ...names.map((each) => `name: ${each}`),
-    `app.kubernetes.io/name: ${chart}`,
-    `serviceAccountName: ${fullName}`,
-    `image: docker.io/nginx:${appVersions[versions.indexOf(version)]}`,
-    'imagePullPolicy: IfNotPresent',
-    'value: Wish you were here',
-    'replicas: 1',
-    'type: ClusterIP',
-    'port: 80',
-  ];
-}
-
 function createInstalledValuesCheck(release: HelmRelease): TaskCheck {
   const check = createValuesCheck(release);
   return { ...check, needs: ['version'], conditions: separateValues(check.conditions) };
@@ -276,63 +251,12 @@ const separateValues = (conditions: CheckCondition[]): CheckCondition[] =>
     ? conditions.map((each, i) => asSetting(`${i + 1}`, `The release has ${each.expect}`, each))
     : conditions;
 
-function listRenderConditions(release: HelmRelease): Record<'chart' | 'values' | 'others', CheckCondition[]> {
-  const { name, namespace, chart, version, values } = release;
-  const unquoted = `value.map(l, (l.startsWith("- ") ? l.substring(2) : l).replace('"', ""))`;
-  const lines = normalizeMemoryLimit(unquoted, 'memory: ', values);
-  const expectLine = (line: string, expect: string): CheckCondition => {
-    // The same line under `requests` or a misspelled key sets no limit.
-    const among = line.startsWith('memory: ') ? `("limits:" in value ? ${lines} : [])` : lines;
-    return {
-      that: `"${line}" in ${among}`,
-      expect,
-      found: `(${among}.filter(l, l.startsWith("${line.replace(/ .*/, '')}")) + ["it is not set"])[0]`,
-    };
-  };
-  const allowed = JSON.stringify(listDefaultLines(release));
-  const ownKeys = JSON.stringify(values.map(({ line }) => line.replace(/ .*/, '')));
-  const isDefaultImage = `l.replace("image: docker.io/nginx:", "app.kubernetes.io/version: ") in ${unquoted}`;
-  const others = `${lines}.filter(l, !l.matches("${fixedLine}") && !(l in ${allowed}) && !(l.split(" ")[0] in ${ownKeys}) && !(l.startsWith("image: docker.io/nginx:") && ${isDefaultImage}))`;
-  const hasCrd = '"kind: CustomResourceDefinition" in value';
-  return {
-    chart: [
-      expectThat(
-        `["Service", "ServiceAccount"].all(kind, "kind: " + kind in value) && size(value.filter(l, l == "kind: Deployment")) >= ${chart === 'flagship' ? 2 : 1}`,
-        'all manifests of the chart',
-        'at least one is missing',
-      ),
-      expectThat('!value.exists(l, l.startsWith("STATUS: "))', 'only manifests', 'the summary of a release'),
-      expectLine(`helm.sh/chart: ${chart}-${version}`, `manifests from the required version of ${chart}`),
-      expectNone(
-        `${lines}.filter(l, l.matches("^(helm.sh/chart|app.kubernetes.io/instance|namespace): ") && !(l.split(" ")[1] in ${JSON.stringify([`${chart}-${version}`, name, namespace])})).distinct()`,
-        'no manifests of another version, release or namespace',
-      ),
-      expectLine(`app.kubernetes.io/instance: ${name}`, `the release name ${name}`),
-      expectLine(`namespace: ${namespace}`, `the namespace ${namespace}`),
-    ],
-    values: [
-      ...values
-        .filter(({ line }) => line)
-        .map(({ line, effect }) => expectLine(line, plainText(effect)))
-        .map((each, i) => (i > 0 ? asSetting(`${i + 1}`, `The manifests have ${each.expect}`, each) : each)),
-      expectThat(`!(${hasCrd})`, 'no CustomResourceDefinitions', 'the file contains one'),
-    ],
-    others: [
-      {
-        that: `${hasCrd} || size(${others}) == 0`,
-        expect: "the chart's defaults for all other values",
-        found: `${others}.distinct()`,
-      },
-    ],
-  };
-}
-
 function listRenderedValueChecks(release: HelmRelease, path: string): TaskCheck[] {
   const { values, others } = listRenderConditions(release);
   const common = {
     kind: 'file',
     path,
-    as: 'lines',
+    as: 'manifests',
     why: 'The manifests are applied as they are, so the values must be set when they are rendered.',
   } as const;
 
@@ -411,13 +335,13 @@ function buildTemplateTask(spec: InstallSpec): TaskContent {
     passage: 'helm#inspect-releases-and-render-templates',
     subject: 'the rendered manifests',
     why: 'The release name, the namespace, the version and the values all end up in the manifests that are applied later.',
-    as: 'lines',
+    as: 'manifests',
     answer: listRenderConditions(release).chart,
     run: command('template', '').replace(`${addRepository}\n`, ''),
     note: '`helm template` takes the same arguments as `helm install`, but only prints the manifests.',
     verify: script(
       withOutput(`grep -E '^kind:|namespace:|chart:|image:' ${file} | sort -u`, '(\\S.*)'),
-      ...release.values.map(({ line }) => line !== '' && `grep -m 1 -w ${line.replace(/ .*/, '')} ${file}`),
+      ...release.values.map(({ field }) => field && `grep -m 1 -w ${field.path.split('.').at(-1)}: ${file}`),
     ),
     also: [taskScript('direct', 'Passes the repository with `--repo`.', directCommand('template', release))],
     wrong: listTemplateMistakes(spec, hasCrds),

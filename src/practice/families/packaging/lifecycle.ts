@@ -226,7 +226,7 @@ interface RollbackSpec {
 function listRevisions({ release, pool, clue, revision }: RollbackSpec): HelmRelease[] {
   const later = chartVersions[release.chart][clue === 'value' ? 0 : 1];
   const valuesAt = (...indexes: number[]) => pool.filter((_, i) => indexes.includes(i));
-  const broken = { key: 'image.tag', value: '1.92', effect: '', line: '' };
+  const broken = { key: 'image.tag', value: '1.92', effect: '' };
   return [
     ...[valuesAt(0), valuesAt(0, 2), valuesAt(0, 3)].slice(0, revision - 1).map((values) => ({ ...release, values })),
     { ...release, values: valuesAt(0, 1) },

@@ -29,8 +29,8 @@ export interface ChartValue {
   value: string;
   /** The effect, which the user must map to the key. */
   effect: string;
-  /** A normalized line that only this value puts into the manifests. */
-  line: string;
+  /** The field of the manifests that the value sets, as a key of the predicate `fields`. */
+  field?: { kind: string; path: string };
 }
 
 export interface HelmRelease {
@@ -41,7 +41,9 @@ export interface HelmRelease {
   values: readonly ChartValue[];
 }
 
-const memoryKey = 'resources.limits.memory';
+export const memoryKey = 'resources.limits.memory';
+
+export const containerPath = 'spec.template.spec.containers[0]';
 
 /** Returns values that `kiosk` and `postcard` both have, in random order. None is a default. */
 export function drawChartValues(draw: TaskDraw): ChartValue[] {
@@ -50,16 +52,36 @@ export function drawChartValues(draw: TaskDraw): ChartValue[] {
   const memory = draw.pick(['96Mi', '128Mi']);
   const team = draw.pick(teamNames);
   return draw.shuffle([
-    { key: 'replicaCount', value: `${replicas}`, effect: `${replicas} replicas`, line: `replicas: ${replicas}` },
-    { key: 'service.type', value: 'NodePort', effect: 'a Service of type `NodePort`', line: 'type: NodePort' },
-    { key: 'service.port', value: `${port}`, effect: `the Service port ${code(port)}`, line: `port: ${port}` },
+    {
+      key: 'replicaCount',
+      value: `${replicas}`,
+      effect: `${replicas} replicas`,
+      field: { kind: 'Deployment', path: 'spec.replicas' },
+    },
+    {
+      key: 'service.type',
+      value: 'NodePort',
+      effect: 'a Service of type `NodePort`',
+      field: { kind: 'Service', path: 'spec.type' },
+    },
+    {
+      key: 'service.port',
+      value: `${port}`,
+      effect: `the Service port ${code(port)}`,
+      field: { kind: 'Service', path: 'spec.ports[0].port' },
+    },
     {
       key: memoryKey,
       value: memory,
       effect: `a memory limit of ${code(memory)}`,
-      line: `memory: ${memory}`,
+      field: { kind: 'Deployment', path: `${containerPath}.${memoryKey}` },
     },
-    { key: 'podLabels.team', value: team, effect: `the Pod label ${code(`team=${team}`)}`, line: `team: ${team}` },
+    {
+      key: 'podLabels.team',
+      value: team,
+      effect: `the Pod label ${code(`team=${team}`)}`,
+      field: { kind: 'Deployment', path: 'spec.template.metadata.labels.team' },
+    },
   ]);
 }
 
@@ -126,10 +148,11 @@ export const helmLink = (verb: string): DocsLink => ({
   search: `helm ${verb}`,
 });
 
-/** CEL for a list of lines, in which the memory limit after `prefix` is spelled as in `values`. */
-export function normalizeMemoryLimit(lines: string, prefix: string, values: readonly ChartValue[]): string {
+/** CEL for a list of `KEY=VALUE` lines, in which the memory limit is spelled as in `values`. */
+function normalizeMemoryLimit(lines: string, values: readonly ChartValue[]): string {
   const limit = values.find(({ key }) => key === memoryKey)?.value;
   if (!limit) return lines;
+  const prefix = `${memoryKey}=`;
   const quantity = normalizeQuantity(`line.substring(${prefix.length})`, limit);
   return `${lines}.map(line, line.startsWith("${prefix}") ? "${prefix}" + ${quantity} : line)`;
 }
@@ -170,7 +193,7 @@ const valuesCheck = {
 /** Compares the effective values, so it accepts `--set` and files alike. */
 export function createValuesCheck(release: HelmRelease, origin = ''): TaskCheck & { kind: 'host' } {
   const { values } = release;
-  const actual = normalizeMemoryLimit(valueLines, `${memoryKey}=`, values);
+  const actual = normalizeMemoryLimit(valueLines, values);
 
   return {
     ...valuesCheck,

@@ -157,11 +157,7 @@ export const uninstallGoal = defineGoal<UninstallSpec>({
   levels: [1, 2],
   draw(draw, level) {
     const clue = level === 1 ? 'version' : draw.pick(['version', 'image']);
-    const target = drawRelease(
-      draw,
-      0,
-      clue === 'image' ? [{ key: 'image.tag', value: '1.26', effect: '', line: '' }] : [],
-    );
+    const target = drawRelease(draw, 0, clue === 'image' ? [{ key: 'image.tag', value: '1.26', effect: '' }] : []);
     const other = { ...target, version: chartVersions[target.chart][clue === 'version' ? 1 : 0], values: [] };
     return {
       releases: [

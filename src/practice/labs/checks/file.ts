@@ -1,9 +1,9 @@
 // The `file` check: parses a file that the user wrote and evaluates its meaning rather than its exact text.
 import { builtInResources } from '#kubernetes/apis/resources.ts';
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, tryOr } from '#lib/errors.ts';
 import { editDistance } from '#lib/formats/editDistance.ts';
 import type { Json } from '#lib/json.ts';
-import { parseYaml } from '#lib/yaml/yaml.ts';
+import { parseYaml, splitYamlDocuments } from '#lib/yaml/yaml.ts';
 import { type HostState, listDirectory, readFile as readOn } from '#linux/host/index.ts';
 import { toCel } from '../cel.ts';
 import { validateAnswerPath } from '../homePaths.ts';
@@ -34,17 +34,22 @@ export const normalizeLines = (text: string): string[] =>
     .map((line) => line.trim().replace(/\s+/g, ' '))
     .filter((line) => line !== '');
 
-function parseYamlIfValid(text: string): Json {
-  try {
-    return parseYaml(text);
-  } catch {
-    return undefined;
-  }
-}
+const parseYamlIfValid = (text: string): Json => tryOr(() => parseYaml(text), undefined);
 
-function describeYamlError(text: string): string {
+/** Throws at the first document that is invalid, or is no API object. */
+const parseManifests = (text: string): Json[] =>
+  splitYamlDocuments(text).flatMap((document) => {
+    const object = parseYaml(document);
+    if (object === null) return [];
+    if (typeof object.kind === 'string') return [object];
+
+    const line = normalizeLines(document).find((each) => !/^(#|---)/.test(each)) ?? '';
+    throw new Error(`the document that starts with "${shortenText(line, 60)}" has no kind`);
+  });
+
+function describeYamlError(text: string, parse: (text: string) => Json): string {
   try {
-    parseYaml(text);
+    parse(text);
     return 'the file has no YAML document';
   } catch (error) {
     return `the file cannot be parsed: ${errorMessage(error).split('\n')[0]}`;
@@ -88,6 +93,8 @@ const parsers = {
   /** One word, such as a number or a quantity. */
   word: (text: string): Json => (/^\S+$/.test(text.trim()) ? text.trim() : undefined),
   yaml: parseYamlIfValid,
+  /** A list of API objects, as `kubectl apply` reads them. */
+  manifests: (text: string): Json => tryOr(() => parseManifests(text), undefined),
   /** Like `yaml`. Conditions also see the objects that the kustomization produces, as `built`. */
   kustomization: parseYamlIfValid,
 } as const;
@@ -197,13 +204,18 @@ export const file: CheckKind<FileSpec> = {
     if (extra !== undefined) return [{ expected: `only names in ${expected}`, found: `the line "${extra}"` }];
 
     const value = parsers[as](text);
+    // The check that requires the file also reports its format.
+    if (value === undefined && ifExists) return [];
     if (value === undefined && as === 'column')
       return [{ expected: `one name per line in ${expected}`, found: `the line "${findCrowdedLine(text)}"` }];
     if (value === undefined)
       return [
         as === 'word'
           ? { expected: `a single value in ${expected}`, found: describeWords(text.trim().split(/\s+/)) }
-          : { expected: `valid YAML in ${expected}`, found: describeYamlError(text) },
+          : {
+              expected: `valid YAML in ${expected}`,
+              found: describeYamlError(text, as === 'manifests' ? parseManifests : parseYaml),
+            },
       ];
 
     const build = as === 'kustomization' ? buildUserKustomization(path, { world, readFile }) : { objects: [] };

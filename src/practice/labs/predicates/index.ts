@@ -27,6 +27,7 @@ export const predicates: Readonly<Record<string, (...args: never[]) => unknown>>
   'hasCondition(dyn, string): bool': objects.hasCondition,
   'describeCondition(dyn, string): string': objects.describeCondition,
   'describeKeys(dyn): string': objects.describeKeys,
+  'fields(dyn): map': objects.flattenFields,
   'ownedBy(dyn, string): bool': objects.isOwnedBy,
   'ownedBy(dyn, string, string): bool': objects.isOwnedBy,
 

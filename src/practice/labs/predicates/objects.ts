@@ -1,5 +1,6 @@
-// Predicates that apply to objects of any kind: conditions and owners.
+// Predicates that apply to objects of any kind: conditions, owners and fields.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
+import { isObject, type Json } from '#lib/json.ts';
 
 interface StatusCondition {
   type: string;
@@ -34,3 +35,12 @@ export function describeKeys({ data = {} }: { data?: object }): string {
 
 export const isOwnedBy = ({ metadata }: KubeObject, kind: string, name?: string): boolean =>
   (metadata.ownerReferences ?? []).some((owner) => owner.kind === kind && owner.name === (name ?? owner.name));
+
+function listFields(value: Json, path: string): [string, string][] {
+  if (Array.isArray(value)) return value.flatMap((item, i) => listFields(item, `${path}[${i}]`));
+  if (!isObject(value)) return [[path, String(value)]];
+  return Object.entries(value).flatMap(([key, item]) => listFields(item, path === '' ? key : `${path}.${key}`));
+}
+
+/** The scalar fields as strings, by a path such as `spec.ports[0].port`. */
+export const flattenFields = (object: Json): Record<string, string> => Object.fromEntries(listFields(object, ''));
