@@ -81,6 +81,11 @@ const unparsed = (error: string): string[] =>
 
 it.each([
   ['the right values', `helm template ${scaled}`, []],
+  [
+    'a repeated key',
+    `helm template ${scaled} | sed 's/replicas: 3/replicas: 1\\n  &/'`,
+    unparsed('a Deployment has two values for one key'),
+  ],
   ['reformatted manifests', `helm template ${scaled} | yq -o json -I 0 | sed '1!i ---'`, []],
   [
     'the other component',

@@ -2,8 +2,8 @@
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 import { errorMessage, tryOr } from '#lib/errors.ts';
 import { editDistance } from '#lib/formats/editDistance.ts';
-import type { Json } from '#lib/json.ts';
-import { parseYaml, splitYamlDocuments } from '#lib/yaml/yaml.ts';
+import { deepEqual, type Json } from '#lib/json.ts';
+import { parseYaml, parseYamlPatch, parseYamlStrictly, splitYamlDocuments } from '#lib/yaml/yaml.ts';
 import { type HostState, listDirectory, readFile as readOn } from '#linux/host/index.ts';
 import { toCel } from '../cel.ts';
 import { validateAnswerPath } from '../homePaths.ts';
@@ -36,15 +36,20 @@ export const normalizeLines = (text: string): string[] =>
 
 const parseYamlIfValid = (text: string): Json => tryOr(() => parseYaml(text), undefined);
 
-/** Throws at the first document that is invalid, or is no API object. */
+/** Throws at the first document that is invalid, ambiguous, or not an API object. */
 const parseManifests = (text: string): Json[] =>
   splitYamlDocuments(text).flatMap((document) => {
     const object = parseYaml(document);
     if (object === null) return [];
-    if (typeof object.kind === 'string') return [object];
+    if (typeof object.kind !== 'string') {
+      const line = normalizeLines(document).find((each) => !/^(#|---)/.test(each)) ?? '';
+      throw new Error(`the document that starts with "${shortenText(line, 60)}" has no kind`);
+    }
 
-    const line = normalizeLines(document).find((each) => !/^(#|---)/.test(each)) ?? '';
-    throw new Error(`the document that starts with "${shortenText(line, 60)}" has no kind`);
+    // One parser keeps the last value of a repeated key, and the other the first.
+    if (!deepEqual(parseYamlStrictly(document), parseYamlPatch(document)))
+      throw new Error(`a ${object.kind} has two values for one key`);
+    return [object];
   });
 
 function describeYamlError(text: string, parse: (text: string) => Json): string {
@@ -93,7 +98,7 @@ const parsers = {
   /** One word, such as a number or a quantity. */
   word: (text: string): Json => (/^\S+$/.test(text.trim()) ? text.trim() : undefined),
   yaml: parseYamlIfValid,
-  /** A list of API objects, as `kubectl apply` reads them. */
+  /** A list of API objects, one for each YAML document. */
   manifests: (text: string): Json => tryOr(() => parseManifests(text), undefined),
   /** Like `yaml`. Conditions also see the objects that the kustomization produces, as `built`. */
   kustomization: parseYamlIfValid,
