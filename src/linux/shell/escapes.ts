@@ -1,4 +1,5 @@
 // Backslash escapes in `echo -e`, `printf` and `$'...'`.
+import { fromBytes, hasInvalidBytes, toBytes } from '#lib/formats/bytes.ts';
 
 const escapes: Readonly<Record<string, string>> = {
   n: '\n',
@@ -13,6 +14,11 @@ const escapes: Readonly<Record<string, string>> = {
   '\\': '\\',
 };
 
+const toByte = (code: number): string => fromBytes(Uint8Array.of(code));
+
+/** Several escapes can be the bytes of one character. */
+const joinBytes = (text: string): string => (hasInvalidBytes(text) ? fromBytes(toBytes(text)) : text);
+
 /** Expands backslash escapes as `echo -e` and printf do. `stop` is true if `\c` ended the output. */
 export function expandEscapes(text: string, octal: RegExp = /^[0-7]{1,3}/): { text: string; stop: boolean } {
   let out = '';
@@ -24,17 +30,18 @@ export function expandEscapes(text: string, octal: RegExp = /^[0-7]{1,3}/): { te
     const rest = text.slice(i + 1);
     const number = octal.exec(rest)?.[0];
     const hex = /^(?:x([0-9a-fA-F]{1,2})|u([0-9a-fA-F]{1,4})|U([0-9a-fA-F]{1,8}))/.exec(rest);
-    if (rest[0] === 'c') return { text: out, stop: true };
+    if (rest[0] === 'c') return { text: joinBytes(out), stop: true };
     if (number !== undefined) {
-      out += String.fromCharCode(Number.parseInt(number, 8));
+      out += toByte(Number.parseInt(number, 8));
       i += number.length;
     } else if (hex) {
-      out += String.fromCodePoint(Number.parseInt(hex.slice(1, 4).join(''), 16));
+      const code = Number.parseInt(hex.slice(1, 4).join(''), 16);
+      out += hex[1] ? toByte(code) : String.fromCodePoint(code);
       i += hex[0].length;
     } else if (escapes[rest.charAt(0)] !== undefined) {
       out += escapes[rest.charAt(0)];
       i += 1;
     } else out += '\\';
   }
-  return { text: out, stop: false };
+  return { text: joinBytes(out), stop: false };
 }

@@ -1,5 +1,6 @@
 // Commands that operate on parts of lines: cut, tr, rev.
 import { getOwn } from '#lib/json.ts';
+import { fromBytes, toBytes } from '../bytes.ts';
 import { expandEscapes } from '../escapes.ts';
 import { write } from '../streams.ts';
 import { printToolError, type ToolOptions } from './options.ts';
@@ -110,6 +111,12 @@ const classes: Readonly<Record<string, string>> = {
   graph: characterRange('!', '~'),
 };
 
+/** Returns one character for each byte. */
+const splitBytes = (text: string): string => Buffer.from(toBytes(text)).toString('latin1');
+
+const expandSetEscape = (part: string): string =>
+  part.startsWith('\\') ? splitBytes(expandEscapes(part).text.replace(/^\\(.)$/, '$1')) : part;
+
 /**
  * Expands `a-z`, `[:upper:]`, `[x*3]` and `\n` to characters. A repeat without a count pads the set to length `wanted`.
  * Throws SetError.
@@ -122,12 +129,8 @@ function expandSet(text: string, wanted = 0): string[] {
     if (part === undefined) break;
     const name = /^\[:(\w+):\]$/.exec(part)?.[1];
     const [, repeated, count = ''] = /^\[(.)\*(\d*)\]$/su.exec(part) ?? [];
-    const single =
-      /^\[=(.)=\]$/su.exec(part)?.[1] ??
-      (part.startsWith('\\') && part.length > 1
-        ? expandEscapes(part, /^[0-7]{1,3}/).text.replace(/^\\(.)$/, '$1')
-        : part);
-    const to = parts[i + 2];
+    const single = /^\[=(.)=\]$/su.exec(part)?.[1] ?? expandSetEscape(part);
+    const [to] = parts.slice(i + 2, i + 3).map(expandSetEscape);
     if (name !== undefined) {
       const members = getOwn(classes, name);
       if (members === undefined) throw new SetError(`invalid character class ‘${name}’`);
@@ -145,8 +148,8 @@ function expandSet(text: string, wanted = 0): string[] {
 }
 
 /** Parses and validates the two sets of `tr`. Throws SetError. */
-function parseSets(options: ToolOptions): [string[], string[]] {
-  const [first = '', second] = options.words;
+function parseSets(options: ToolOptions, isBytewise: boolean): [string[], string[]] {
+  const [first = '', second] = isBytewise ? options.words.map(splitBytes) : options.words;
   const from = expandSet(first);
   if (second === undefined) return [from, []];
 
@@ -182,9 +185,12 @@ export const tr = defineTool(
       );
 
     if (third !== undefined) return reportExtraOperand(call, third);
+
+    // An escape such as \303 stands for a part of a character.
+    const isBytewise = options.words.some((word) => /\\[23][0-7]{2}/.test(word));
     let sets: [string[], string[]];
     try {
-      sets = parseSets(options);
+      sets = parseSets(options, isBytewise);
     } catch (error) {
       if (error instanceof SetError) return printToolError(call, error.message);
       throw error;
@@ -206,14 +212,14 @@ export const tr = defineTool(
     let last: string | undefined;
     for (let text = yield* call.input.read(); text !== undefined; text = yield* call.input.read()) {
       const out: string[] = [];
-      for (const char of text) {
+      for (const char of isBytewise ? splitBytes(text) : text) {
         if (options.has('d') && isIn(char)) continue;
         const changed = translated(char);
         if (changed === last && isSqueezed(changed)) continue;
         out.push(changed);
         last = changed;
       }
-      yield* write(call.out, out.join(''));
+      yield* write(call.out, isBytewise ? fromBytes(Buffer.from(out.join(''), 'latin1')) : out.join(''));
     }
 
     return 0;

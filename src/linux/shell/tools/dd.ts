@@ -200,12 +200,16 @@ export const dd: ShellCommand = function* (call) {
 
   const plan = planCopy(call, given);
   const { from, to, limit } = plan;
+  let opened = to;
   try {
     // Filler reads as zeros, so random bytes are stored for as long as the file can be read.
     const maxStored = from === '/dev/zero' ? maxStoredBytes : maxStoredFillerBytes;
     if (to !== undefined && limit > maxStored && isEndlessDevice(from ?? '') && !to.startsWith('/dev/'))
       return fillFile(call, plan, to);
+
+    opened = from;
     const source = from === undefined ? call.input : call.shell.open(from);
+    opened = to ?? from;
     if (limit <= maxBufferBytes || !plan.isSequential) return yield* copyBuffered(call, plan, source);
 
     const { length, error } = yield* copyStream(call, source, to, limit, plan.appends);
@@ -214,7 +218,7 @@ export const dd: ShellCommand = function* (call) {
     return Number(error !== undefined);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    return printToolError(call, `failed to open '${from ?? to}': ${error.message}`);
+    return printToolError(call, `failed to open '${opened}': ${error.message}`);
   }
 };
 
