@@ -35,6 +35,56 @@ const cases: Record<string, string[]> = {
     'echo 1234567890 > text; truncate -s 4 text; cat text; echo',
     'dd if=/dev/zero bs=1M count=2 2>/dev/null | wc -c; dd if=/dev/zero of=/dev/null bs=1M count=8 2>/dev/null; echo $?',
   ],
+  'a kubelet configuration that is not UTF-8': [
+    `printf '# \\xe9\\n' >> /var/lib/kubelet/config.yaml; systemctl restart kubelet; sleep 1`,
+    `journalctl -u kubelet | grep -m 1 -o 'err=.*UTF.*'`,
+  ],
+  'blank boot commands and echo': [
+    `printf '#!/bin/sh\\ntrue;\\necho 1 > /proc/sys/net/ipv4/ip_forward\\n' > /etc/rc.local; chmod +x /etc/rc.local`,
+    `echo 'echo booted > /tmp/log' >> /etc/rc.local`,
+  ],
+  'free beside a container that has not started': [
+    `kubectl run none --image=ngnix --overrides='{"spec":{"nodeName":"controlplane"}}'; sleep 10`,
+    `free | awk '/^Mem:/ { print ($3 > 0 && $3 < $2) }'`,
+  ],
+  'filler that a user cannot read': [
+    'truncate -s 20M /tmp/big; chmod 600 /tmp/big; sudo -u candidate cp /tmp/big /tmp/copy; ls /tmp/copy',
+  ],
+  'logical operators in yq': [`echo 'n: a' | yq '(.n == "a" and .m == 1), (.m == 1 or .n == "a")'`],
+  file: [`echo a > ascii; echo é > utf8; file ascii utf8`],
+  'names and addresses': [
+    `echo '::1 ip6-localhost ip6-loopback' >> /etc/hosts; getent hosts ip6-localhost ::1; getent ahostsv4 ip6-localhost`,
+    'getent hosts 192.0.2.1; echo $?; getent ahosts 192.0.2.1',
+    'nslookup -type=ptr 10.96.0.1 10.96.0.10',
+    'nslookup node01 nowhere; ip route get node01',
+  ],
+  'files for kubectl': [
+    `printf '\\xff\\xfe\\x01' > data; kubectl create configmap c --from-file=data --dry-run=client -o yaml`,
+    `kubectl create namespace a --dry-run=client -o yaml > a.yaml; kubectl create -f '*.yaml'`,
+    'kubectl apply -f - < /dev/null',
+    `printf 'a: \\xff' > kustomization.yaml; kubectl kustomize`,
+  ],
+  'values for helm': [
+    'replicas() { helm template web kiosk --repo http://charts.lab:8080 "$@" | grep replicas; }',
+    `echo 'replicaCount: 2' | replicas -f -`,
+    'replicas -f http://charts.lab:8080/index.yaml',
+    'replicas -f http://charts.lab:8080/values.yaml',
+    'replicas -f http://nowhere.lab/values.yaml',
+  ],
+  'tools in a BusyBox container': [
+    'kubectl run box --image=busybox -- sleep 600; sleep 15; box() { kubectl exec box -- sh -c "cd /tmp; $1"; }',
+    `box 'dd if=/dev/zero of=big bs=1M count=2 2>/dev/null; : > big; wc -c < big'`,
+    `box 'dd if=/dev/zero of=big bs=1k count=2 2>/dev/null; echo end >> big; wc -c < big; tail -c 4 big'`,
+    `box 'dd if=/dev/zero of=/tmp bs=1M count=2; echo $?'`,
+    `box 'nslookup -type=ptr 10.96.0.1'`,
+    `box 'dd if=/dev/zero bs=4 count=2 2>/dev/null | wc -c'`,
+    `box 'dd if=/dev/urandom of=key bs=16 count=1 2>/dev/null; wc -c < key; tr -d "\\000" < key | grep -c -m 1 ""'`,
+  ],
+  'a policy for incoming packets': ['iptables -P INPUT DROP'],
+  'a name to advertise': [
+    `sed -i 's/advertise-address=.*/advertise-address=controlplane/' ${apiServer}; sleep 40`,
+    'crictl logs $(crictl ps -a -q --name kube-apiserver | head -1) 2>&1 | tail -1',
+  ],
   getopt: ['getopt ab: -a; echo $?'],
   'large files on a host': [
     'dd if=/dev/zero of=big bs=1M count=2 2>/dev/null; wc -c < big; md5sum big',

@@ -8,6 +8,7 @@ import type { Program } from '#lib/sim/index.ts';
 import type { ParsedFlags } from '../../cobra/index.ts';
 import type { KubectlEnvironment } from '../../kubectl/index.ts';
 import { readManifestInput, readYamlText } from '../../kubectl/textFiles.ts';
+import { fetchText } from '../repositories/http.ts';
 import { type HelmValues, mergeValues, readValues } from './documents.ts';
 import { type SetValueMode, setValueModes, setValues } from './strvals.ts';
 
@@ -17,12 +18,7 @@ export type { HelmValues } from './documents.ts';
 /** Reads a file, an HTTP URL, or all of standard input for `-`. */
 function* readValuesSource(path: string, environment: KubectlEnvironment): Program<string> {
   if (path.trim() === '-') return decodeValidText(yield* readManifestInput(), 'the input');
-  if (!/^https?:\/\//.test(path)) return readYamlText(environment, path);
-  const response = environment.fetch?.(path);
-  if (!response) throw new Error(`Get "${path}": dial tcp: lookup ${new URL(path).hostname}: no such host`);
-  if (response.error) throw new Error(`Get "${path}": ${response.error}`);
-  if (response.code !== 200) throw new Error(`failed to fetch ${path} : ${response.code}`);
-  return response.text;
+  return /^https?:\/\//.test(path) ? fetchText(environment, path) : readYamlText(environment, path);
 }
 
 function readSetFile({ files }: KubectlEnvironment, path: string): string {

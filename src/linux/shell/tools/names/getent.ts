@@ -25,10 +25,10 @@ function* hostLines(call: CommandCall, key: string, isEach: boolean): ShellProgr
     ({ address, names }) => address === key || names.includes(key),
   );
   const found =
-    known && isIPv4Address(known.address)
+    known && (!isEach || isIPv4Address(known.address))
       ? { name: known.names.join(' '), addresses: [known.address] }
       : yield* resolveHostname(call, key);
-  if (typeof found === 'string' || (found.name === key && isIPv4Address(key))) return [];
+  if (typeof found === 'string' || (!isEach && found.name === key && isIPv4Address(key))) return [];
   const [own] = found.name.split(' ');
   return found.addresses.flatMap((address) =>
     isEach

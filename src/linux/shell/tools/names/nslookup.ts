@@ -29,7 +29,7 @@ interface Question {
 }
 
 const toReverseQuery = ({ name, type }: Question): Question =>
-  isIPv4Address(name) && type === undefined ? { name: reverseLookupName(name), type: 'PTR' } : { name, type };
+  isIPv4Address(name) ? { name: reverseLookupName(name), type: 'PTR' } : { name, type };
 
 const findFailure = (messages: readonly DnsMessage[]): DnsMessage | undefined =>
   messages.every(({ status }) => status !== 'NOERROR') ? messages[0] : undefined;
@@ -44,7 +44,8 @@ function* bindNslookup(call: CommandCall, server: DnsQueryServer, question: Ques
     return 1;
   }
 
-  if (type !== 'PTR') out.push(`Server:\t\t${server.name}\nAddress:\t${server.address}#${server.port}\n\n`);
+  if (type !== 'PTR' || question.type !== undefined)
+    out.push(`Server:\t\t${server.name}\nAddress:\t${server.address}#${server.port}\n\n`);
   const failure = findFailure(found.messages);
   if (failure) {
     const servfailNotice = failure.status === 'SERVFAIL' ? `;; Got SERVFAIL reply from ${server.address}\n` : '';
@@ -98,7 +99,7 @@ function* reportErrorAndWait(call: CommandCall, silence: DnsQueryFailure, timeou
  */
 function* busyboxNslookup(call: CommandCall, server: DnsQueryServer, question: Question): ShellProgram<number> {
   const { out, shell } = call;
-  const { name, type } = toReverseQuery(question);
+  const { name, type } = question.type === undefined ? toReverseQuery(question) : question;
   const { search: domains } = readResolverConfig(shell.machine);
   const names = name.includes('.') || domains.length === 0 ? [name] : domains.map((domain) => `${name}.${domain}`);
   let status = 0;

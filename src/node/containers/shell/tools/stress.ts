@@ -1,6 +1,6 @@
 // Tools that generate CPU, memory or disk load: stress and dd.
 import { isEndlessDevice } from '#linux/shell/devices.ts';
-import type { CommandCall, ShellCommand } from '#linux/shell/index.ts';
+import { type CommandCall, FileError, type ShellCommand } from '#linux/shell/index.ts';
 import { maxStoredFillerBytes } from '#linux/shell/storageLimit.ts';
 import { dd as copyBytes, parseDdSize } from '#linux/shell/tools/dd.ts';
 import { blockForever, burnCpu, exhaustMemory, printLines, sleepFor, worldOf } from './common.ts';
@@ -58,7 +58,15 @@ export const dd: ShellCommand = function* (call: CommandCall) {
     target !== undefined && isEndlessDevice(source) && (source === '/dev/zero' || wanted > maxStoredFillerBytes);
   if (!isLoad) return yield* copyBytes(call);
 
-  const written = worldOf(call).files.fill(call.shell.resolve(target), wanted);
+  let written: number;
+  try {
+    written = worldOf(call).files.fill(call.shell.resolve(target), wanted);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    call.err.push(`dd: failed to open '${target}': ${error.message}\n`);
+    return 1;
+  }
+
   const isFull = written < wanted;
   const records = Math.floor(written / size);
   if (isFull) call.err.push(`dd: error writing '${target}': No space left on device\n`);
