@@ -231,6 +231,7 @@ describe('proxies', () => {
     ['https://api.corp.test', '', true],
     ['http://api.corp.test', '', false],
     ['https://localhost', '', false],
+    ['https://127.0.0.2:6443', '', false],
     ['https://api.corp.test', '*', false],
     ['https://api.corp.test', 'other.test, corp.test', false],
     ['https://corp.test', '.corp.test', true],

@@ -1,6 +1,6 @@
 // Tests how `cka-lab serve` merges its entries into an existing kubeconfig.
 import { expect, it } from 'vitest';
-import { mergeIntoKubeconfig } from '#app/serve/index.ts';
+import { findOtherCurrentContext, mergeIntoKubeconfig } from '#app/serve/index.ts';
 
 const own = `apiVersion: v1
 clusters: [{name: kubernetes, cluster: {server: "https://127.0.0.1:7000"}}]
@@ -40,3 +40,16 @@ users:
 it.each(['- a list', 'text', 'clusters: none', 'kind: Pod\nmetadata: {name: web}', '{'])('does not modify %j', (text) =>
   expect(mergeIntoKubeconfig(text, own)).toBeUndefined(),
 );
+
+const withAuthority = (data: string): string =>
+  `clusters: [{cluster: {certificate-authority-data: ${data}}}]\ncurrent-context: kubernetes-admin@kubernetes\n`;
+
+it.each([
+  ["the user's context", 'current-context: work', 'work'],
+  ['no context', 'clusters: []', undefined],
+  ['the context of an earlier merge', 'current-context: cka-lab', undefined],
+  ["a copy of the lab's kubeconfig", withAuthority('TEFC'), undefined],
+  ['another kubeadm cluster', withAuthority('V09SSw'), 'kubernetes-admin@kubernetes'],
+])('finds the context that a merge would replace in a file with %s', (_, existing, context) => {
+  expect(findOtherCurrentContext(existing, withAuthority('TEFC'))).toBe(context);
+});

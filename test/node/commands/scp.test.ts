@@ -35,6 +35,10 @@ it.each([
   ['scp node01:/etc/hostname/x .', 'scp: /etc/hostname/x: No such file or directory\n'],
   ['scp node01:/etc/kubernetes .', 'scp: download /etc/kubernetes: not a regular file\n'],
   ['scp node01:/etc/kubernetes/kubelet.conf .', 'scp: remote open "/etc/kubernetes/kubelet.conf": Permission denied\n'],
+  [
+    'ssh node01 sudo mkdir -m 700 /tmp/own; scp -r node01:/tmp/own .',
+    'scp: remote readdir "/tmp/own": Permission denied\n',
+  ],
   ['scp x root@node01:', `root@node01: Permission denied (publickey).\n${closed}`],
   ['scp x nowhere:; echo $?', `ssh: Could not resolve hostname nowhere: Name or service not known\n${closed}255\n`],
 ])('%s', async (line, screen) => {

@@ -184,6 +184,22 @@ test('k8s_external serves names for external addresses', () => {
   `);
 });
 
+test('kubernetes with verified Pods resolves only the address of a Pod in that namespace', () => {
+  const address = type('get pod box -o jsonpath={.status.podIP}');
+  const resolve = (namespace: string): string =>
+    dig(`+short ${address.replaceAll('.', '-')}.${namespace}.pod.cluster.local`);
+
+  expect([resolve('default'), resolve('kube-system')]).toEqual([`${address}\n`, '']);
+});
+
+test('kubernetes has no Pod records by default, and takes a network as a reverse zone', () => {
+  apply(corefile('.:53 {\n    kubernetes cluster.local 10.96.0.0/16\n    reload 10s 0s\n}'));
+  pass(120);
+
+  expect(dig('+short 10-244-0-9.default.pod.cluster.local')).toBe('');
+  expect(dig('+short -x 10.96.7.53')).toBe('names.default.svc.cluster.local.\n');
+});
+
 test('reloads a changed Corefile given by a relative path', () => {
   apply(corefile('.:53 {\n    hosts {\n        10.1.2.4 wheel.lab\n    }\n    reload 10s 0s\n}'));
   pass(120);

@@ -36,6 +36,7 @@ function startPod(...scripts: string[]) {
 
 it.each([
   ['a sidecar', [count, follow]],
+  ['a copy', [count, `${follow} > /logs/b`, 'tail -n+1 -F /logs/b']],
   ['a pipeline', [count, `${follow} | grep line`]],
   ['the container that writes it in the background', [`touch /logs/a; (${count}) & ${follow}`]],
 ])('prints each line once in %s, however often the log is read', (_, scripts) => {

@@ -79,3 +79,17 @@ it('explains an annotation that is not simulated, until it is removed', () => {
     '502',
   );
 });
+
+it('names a memory limit of the whole Pod that is too low for its sandbox', () => {
+  const cluster = newSandbox();
+  const spec = { resources: { limits: { memory: '2Mi' } } };
+  runSetup(cluster, `kubectl run tiny --image=nginx --overrides='${JSON.stringify({ spec })}'; sleep 20`);
+  expect(askWhy(cluster, 'pod/tiny')).toMatchSnapshot();
+});
+
+it('blames a misspelled image in a task on the name', () => {
+  const cluster = newSandbox();
+  runSetup(cluster, 'kubectl run typo --image=ngnix; kubectl run other --image=registry.example.org/app; sleep 30');
+  expect(askWhy(cluster, 'pod/typo')).toMatchSnapshot();
+  expect(askWhy(cluster, 'pod/other')).toMatchSnapshot();
+});

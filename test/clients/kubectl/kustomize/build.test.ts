@@ -160,20 +160,38 @@ spec: {conversion: {webhook: {clientConfig: {service: {name: hook, namespace: ol
       .map((kind) => `apiVersion: admissionregistration.k8s.io/v1\nmetadata: {name: p}\nkind: ${kind}\n`)
       .join('---\n'),
   },
+  'the built-in OpenAPI version': { ...base, 'kustomization.yaml': 'resources: [base]\nopenapi: {version: v1.21.2}\n' },
+  'another OpenAPI version': { ...base, 'kustomization.yaml': 'resources: [base]\nopenapi: {version: v1.35.0}\n' },
+  'a null namespace of a subject': {
+    'kustomization.yaml': 'resources: [r.yaml]\n',
+    'r.yaml': `apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: r}
+subjects: [{kind: ServiceAccount, name: a, namespace: null}]
+`,
+  },
+  'a namespace for a beta version and for a custom kind named Namespace': {
+    'kustomization.yaml': 'resources: [o.yaml]\nnamespace: shop\n',
+    'o.yaml': ['rbac.authorization.k8s.io/v1beta1\nkind: ClusterRole', 'example.com/v1\nkind: Namespace']
+      .map((type) => `apiVersion: ${type}\nmetadata: {name: o}\n`)
+      .join('---\n'),
+  },
   'a patch for nothing': {
     ...base,
     'kustomization.yaml': 'resources: [base]\npatches: [{patch: "apiVersion: v1\\nkind: Pod\\nmetadata: {name: x}"}]\n',
   },
 };
 
-const folders = Object.entries(cases).map(([name, files], i) => {
-  const folder = join(root, String(i));
+function createFolder(name: string, files: Record<string, string>): string {
+  const folder = join(root, name);
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
   }
-  return { name, folder };
-});
+  return folder;
+}
+
+const folders = Object.entries(cases).map(([name, files], i) => ({ name, folder: createFolder(String(i), files) }));
 
 function build(folder: string): string {
   const files = {
@@ -202,6 +220,18 @@ test('does not drop annotations that are written as a list', () => {
   writeFileSync(join(directory, 'kustomization.yaml'), 'resources: [c.yaml]\n');
   writeFileSync(join(directory, 'c.yaml'), manifest);
   expect(build(directory)).toBe(manifest);
+});
+
+// The real Kustomize also lists each step of the path, and dumps the objects.
+test('refuses a reference that fits two renamed objects', () => {
+  const folder = createFolder('ambiguous', {
+    ...base,
+    ...variant('blue', 'namePrefix: blue-'),
+    ...variant('green', 'namePrefix: green-'),
+    'kustomization.yaml': 'resources: [blue, green, d.yaml]\nnamePrefix: b-\n',
+    'd.yaml': deployment.replace('name: web', 'name: other'),
+  });
+  expect(build(folder)).toMatchSnapshot();
 });
 
 const kustomize = findRealProgram(['kustomize'], /5\.8\./, 'version');

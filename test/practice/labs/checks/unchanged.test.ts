@@ -53,3 +53,17 @@ it('a change cause is no setting, neither of one object nor of a selection', asy
   const patch = { spec: { template: { metadata: { annotations: { 'kubernetes.io/change-cause': 'update' } } } } };
   expect(await gradeScript(lab, `kubectl patch deployment shelf -p '${JSON.stringify(patch)}'`)).toMatchObject(failed);
 });
+
+it('reports an object and a file that must not be created', async () => {
+  const absent = `
+  - {id: made, kind: absent, title: t, weight: 50, resource: configmaps, namespace: default, name: shelf-z, expect: no shelf-z, goal: true}
+  - {id: object, kind: unchanged, title: t, weight: 25, resource: configmaps, namespace: default, name: new}
+  - {id: file, kind: unchanged, title: t, weight: 25, host: node01, path: /tmp/new}`;
+  const script = 'kubectl delete configmap shelf-z; kubectl create configmap new; ssh node01 touch /tmp/new';
+
+  expect(await gradeScript({ checks: absent, prepare }, script)).toEqual({
+    made: 'passed',
+    object: ['no ConfigMap new in namespace default: it was created'],
+    file: ['/tmp/new is unchanged: it was created'],
+  });
+});
