@@ -98,6 +98,20 @@ describe.runIf(process.platform !== 'win32').each(['--simulated', '--native'])('
     );
   });
 
+  it('serves nothing if the user keeps the current context of a kubeconfig', async () => {
+    const user = createUser();
+    const file = join(user.home, 'work.yaml');
+    writeFileSync(file, work);
+    await user.open(['shell', flag], 'bash', { CKA_LAB_PROFILE: 'plain' });
+
+    expect((await user.type(`cka-lab serve --port 0 --kubeconfig ${file}`)).replace(file, 'FILE')).toBe(
+      'Change the current context of FILE from work to the lab? [y/N]',
+    );
+    expect(await user.type('n')).toBe('');
+    expect(await user.type('echo $?')).toBe('1\n');
+    expect(readFileSync(file, 'utf8')).toBe(work);
+  });
+
   it('asks before cluster new only if the sandbox was changed', async () => {
     const user = createUser();
     const line = 'cka-lab cluster new --profile plain | cut -c1-21';
@@ -115,6 +129,14 @@ describe.runIf(process.platform !== 'win32').each(['--simulated', '--native'])('
 });
 
 describe('without a terminal', () => {
+  it('does not ask in a script that is piped into the simulated shell', () => {
+    const user = createUser();
+    user.run(['start', 'gen-rbac-1-1']);
+
+    const { stdout } = user.run(['shell', '--simulated'], { input: 'kubectl create namespace work\ncka-lab stop\n' });
+    expect(stdout).toBe('namespace/work created\nStopped gen-rbac-1-1. Switched to the sandbox cluster.\n');
+  });
+
   it.each([
     [
       'cka-lab progress export FILE',

@@ -35,6 +35,7 @@ describe.runIf(process.platform !== 'win32')('the files of the user', () => {
       'app/maps/second.yaml': configMap('second'),
       'chart/Chart.yaml': 'apiVersion: v2\nname: chart\nversion: 1.0.0\n',
       'notes.txt': 'text\n',
+      'a:b.yaml': configMap('third'),
       '.kube/work': '',
     });
     const advice = (name: string, args: string) =>
@@ -48,6 +49,9 @@ describe.runIf(process.platform !== 'win32')('the files of the user', () => {
     expect(await user.type('cat log')).toBe(missing('my map.yaml'));
     await user.type("cka-lab scp ~/'my map.yaml' base:");
     expect(await user.type("kubectl apply -f 'my map.yaml'")).toBe('configmap/first created\n');
+
+    expect(await user.type("kubectl apply -f 'my map.yaml' -f other.yaml 2> log")).toBe('');
+    expect(await user.type('kubectl apply -f a:b.yaml 2> log')).toBe(advice('a:b.yaml', './a:b.yaml base:'));
 
     expect(await user.type('helm template ./chart 2> log')).toBe(advice('chart', '-r chart base:'));
     for (const path of ['/home/candidate/notes.txt', 'other.yaml', '.kube/work'])
@@ -83,6 +87,9 @@ describe.runIf(process.platform !== 'win32')('the files of the user', () => {
     expect(scp('link/config', 'base:copy')).toBe(`1 scp: open local "link/config": ${reason}`);
     expect(scp('-r', '.kube', 'base:copy')).toBe(`1 scp: local opendir ".kube": ${reason}`);
     expect(scp('base:/etc/hosts', '.kube-hosts')).toBe('0 ');
+
+    symlinkSync('loop', join(user.home, 'loop'));
+    expect(scp('base:/etc/hosts', 'loop')).toBe('1 scp: open local "loop": Too many levels of symbolic links');
 
     expect(readFileSync(join(user.home, '.kube/config'), 'utf8')).toBe('real\n');
     expect(readdirSync(join(user.home, '.kube')).sort()).toEqual(['cache', 'config']);

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { getLab, solvedScreen } from '../../practice/labs/labText.ts';
 import { node, programs } from '../../shipped/package.ts';
+import { ShellUser } from '../../shipped/shellUser.ts';
 import { type ExternalTestCluster, hasRealControlPlane, startRealCluster, startServedCluster } from './clusters.ts';
 
 const { KUBECONFIG: _, CKA_LAB_SHELL: __, ...outer } = process.env;
@@ -246,3 +247,32 @@ it('does not call a lab solved if a check was not graded', async () => {
     'cka-lab: A lab on a real cluster cannot be reset. Run `cka-lab stop` to delete its resources, and then start it again.\n=> 1\n',
   );
 });
+
+it.skipIf(process.platform === 'win32')(
+  'keeps the resources of a lab if the user declines, or stops it with --keep',
+  async () => {
+    const user = new ShellUser([node, programs['cka-lab']]);
+    const other = await startServedCluster();
+    onTestFinished(async () => {
+      await other.stop();
+      await user.close();
+    });
+    user.run(['start', lab.id, '--kubeconfig', other.kubeconfig, '--yes']);
+    const namespaces = other.kubectl('get namespaces -o name');
+    expect(user.run(['solution']).stdout.split('\n').slice(0, 2)).toEqual([
+      'The steps begin at the starting state of the task.',
+      '',
+    ]);
+
+    await user.open(['shell', '--native']);
+    expect(await user.type('cka-lab stop')).toBe(
+      `Your work in the current lab, "${lab.title}", will be lost. Continue? [y/N]`,
+    );
+    expect(await user.type('n')).toBe('');
+    expect(await user.type('cka-lab stop --keep')).toMatchInlineSnapshot(`
+    "Stopped ca-rbac-sa-deployer. Its resources were not deleted: Namespace shipyard.
+    "
+  `);
+    expect(other.kubectl('get namespaces -o name')).toBe(namespaces);
+  },
+);

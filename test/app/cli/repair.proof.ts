@@ -73,3 +73,25 @@ it('shows the solutions of unopened tasks, whose setup can use ssh, and names th
   expect(hasSteps).toEqual([true, true, true, true]);
   expect((await computer.run('review', 'list')).output).toContain('First exam, task');
 });
+
+it('offers neither repairs nor solutions after an exam without a loss', async () => {
+  const computer = new Computer();
+  const { exam } = computer.session;
+  for (const { n } of exam.start('placement', { seed: 1 }).tasks) {
+    exam.open(n);
+    computer.work('all');
+  }
+
+  const { output } = await computer.run('exam', 'finish', '--yes');
+  expect(output.slice(output.indexOf('Analysis')).replace(/(?<=cka-lab start ).*/, 'LAB')).toMatchInlineSnapshot(`
+    "Analysis
+    • You earned full points on every task, with 20 minutes remaining.
+    • You averaged 0:03 per point. To earn 66 points in 25 minutes, you need to average 0:23 or less.
+
+    Practice next
+      cka-lab start LAB
+
+    100 of 100 points: passed (66 to pass)
+    "
+  `);
+});
