@@ -39,8 +39,8 @@ const cases: Record<string, string[]> = {
     `printf '# \\xe9\\n' >> /var/lib/kubelet/config.yaml; systemctl restart kubelet; sleep 1`,
     `journalctl -u kubelet | grep -m 1 -o 'err=.*UTF.*'`,
   ],
-  'blank boot commands and echo': [
-    `printf '#!/bin/sh\\ntrue;\\necho 1 > /proc/sys/net/ipv4/ip_forward\\n' > /etc/rc.local; chmod +x /etc/rc.local`,
+  'echo as a boot command': [
+    `printf '#!/bin/sh\\nsudo\\necho 1 > /proc/sys/net/ipv4/ip_forward\\n' > /etc/rc.local; chmod +x /etc/rc.local`,
     `echo 'echo booted > /tmp/log' >> /etc/rc.local`,
   ],
   'free beside a container that has not started': [

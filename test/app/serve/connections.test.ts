@@ -1,10 +1,10 @@
-// Tests many requests over one keep-alive connection.
+// Tests many requests over one keep-alive connection, and an upgrade that the server does not offer.
 import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { TestApiServer } from './fixture.ts';
+import { podOf, TestApiServer } from './fixture.ts';
 
 let lab: TestApiServer;
 beforeAll(async () => {
@@ -41,4 +41,18 @@ it('accepts consecutive large objects on one connection', async () => {
   writeFileSync(file, JSON.stringify({ port: lab.port, body, ...lab.tls }));
   const { stdout } = await promisify(execFile)(process.execPath, ['-e', client, file]);
   expect(stdout).toBe('201');
+});
+
+it('refuses to upgrade an exec request to another protocol', async () => {
+  const pods = '/api/v1/namespaces/default/pods';
+  await lab.post(pods, podOf('web'));
+  const headers = { Connection: 'Upgrade', Upgrade: 'h2c' };
+  const { code, text } = await lab.ask('GET', `${pods}/web/exec?command=ls&stdout=true`, { headers });
+
+  expect([code, JSON.parse(text).message]).toMatchInlineSnapshot(`
+    [
+      400,
+      "unable to upgrade: the supported protocols are SPDY/3.1 and WebSocket (v5.channel.k8s.io, v4.channel.k8s.io)",
+    ]
+  `);
 });

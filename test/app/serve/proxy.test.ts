@@ -6,14 +6,14 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type LabLease, openLab } from '#app/cluster/index.ts';
 import { withLease } from '#app/cluster/lease.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
 import { writeFile } from '#linux/host/index.ts';
 import { newTerminal } from '#practice/session/index.ts';
 import { waitUntil } from '../../until.ts';
-import { podOf } from './fixture.ts';
+import { podOf, TestApiServer } from './fixture.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'cka-lab-proxy-'));
 let lease: LabLease;
@@ -149,6 +149,17 @@ describe.runIf(process.platform === 'linux' && process.getuid?.() === 0)('anothe
     expect([await requestAs(nobody, port), await requestAs(0, port)]).toEqual(['closed\n', '200\n']);
     run.interrupt();
     await run.status;
+  });
+
+  it('is refused by serve', async () => {
+    const server = await TestApiServer.start();
+    onTestFinished(() => server.stop());
+    // The server sends nothing before the TLS handshake, so `read` either times out or sees the end of the connection.
+    const script = `exec 3<>/dev/tcp/127.0.0.1/${server.port}; read -t $0 <&3; (($? > 128)) && echo open || echo closed`;
+    const connectAs = async (uid: number, seconds: string): Promise<string> =>
+      (await promisify(execFile)('bash', ['-c', script, seconds], { uid, cwd: '/' })).stdout;
+
+    expect([await connectAs(nobody, '10'), await connectAs(0, '0.2')]).toEqual(['closed\n', 'open\n']);
   });
 
   it('is refused by port-forward', async () => {

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { createRunsOf } from '../../tasks/runs.ts';
 
@@ -12,5 +13,19 @@ it('grades a right answer the same while etcd restarts after an edit of its mani
   for (let second = 0; second < 4; second++) {
     expect(run.grade().points, `after ${second} s`).toBe(100);
     runScript(run.cluster, 'sleep 1');
+  }
+});
+
+it('grades a right answer the same during the outage of a slow API server', () => {
+  const runs = createRunsOf('gen-rbac/audit', 197280);
+  const run = runs.fork();
+  const edit = 's/^    - kube-apiserver$/&\\n    - --v=2/';
+  runScript(run.cluster, runs.lab.solution);
+  setSlowApiServer(run.cluster.state.hosts, true);
+  runScript(run.cluster, `ssh controlplane 'sudo sed -i "${edit}" /etc/kubernetes/manifests/kube-apiserver.yaml'`);
+
+  for (const seconds of [1, 5, 10, 20]) {
+    runScript(run.cluster, `sleep ${seconds}`);
+    expect(run.grade().points, `after ${seconds} s more`).toBe(100);
   }
 });

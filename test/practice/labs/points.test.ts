@@ -8,7 +8,7 @@ import type { Lab, LabScore } from '#practice/labs/index.ts';
 import { computeScore } from '#practice/labs/score.ts';
 import { addCheckPoints } from '#practice/progress/examPoints.ts';
 import type { TaskRecord } from '#practice/progress/index.ts';
-import { listExamTaskSlips } from '#practice/progress/mistakes.ts';
+import { divideCostOfLimit, listExamTaskSlips } from '#practice/progress/mistakes.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { fillFirstValues } from '../../tasks/catalog.ts';
 import { resultsAfter } from './checks/fixture.ts';
@@ -202,4 +202,18 @@ it.each([
   const slips = listExamTaskSlips(await recordExamTask(script));
 
   expect(Object.fromEntries(slips.map(({ kind, points }) => [kind, points]))).toEqual(costs);
+});
+
+it('divides the cost of a limit only between the slips that cause it', async () => {
+  const { results } = await recordExamTask(`${solve}; ${grant}; kubectl delete cm a`);
+  const slips = (['allowed', 'changed', 'namespace'] as const).map((kind) => ({ kind, points: 3 }));
+
+  expect(divideCostOfLimit(slips, results).map(({ points }) => points)).toEqual([20, 20, 3]);
+});
+
+it('names the limit of a check that shows only its symptom', async () => {
+  const score = await scoreAfter(`${solve}; kubectl delete cm vital`);
+  const shown = listShownResults({ ...score, concealed: { vital: 'symptom' } }, loadTranslations('en'));
+
+  expect(listNotes(shown)).toEqual(['it was deleted (this limits the score to 45)']);
 });

@@ -187,6 +187,19 @@ describe('import', () => {
     expect(drills.filter(({ done }) => done > 0).map(({ best }) => best)).toEqual([undefined]);
   });
 
+  it('does not take the time of an unsolved attempt as the best time', () => {
+    const { session } = openComputer();
+    const unsolved = {
+      ...progress,
+      attempts: [...progress.attempts, { ...attempt, startedAt: 95, at: 99, points: 40, time: 4 }],
+    };
+    session.progress.imported(
+      JSON.stringify({ ...file, checksum: fnv32(JSON.stringify(unsolved)), progress: unsolved }),
+      'old.json',
+    );
+    expect(session.progress.view().bests[0]).toEqual({ lab: 'first', best: 100, fastest: 70 });
+  });
+
   it.each([1, -1])('accepts an export whose keys a formatter has sorted (direction %d)', (direction) => {
     const { session } = openComputer();
     session.progress.imported(JSON.stringify(file), 'old.json');

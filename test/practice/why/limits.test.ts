@@ -93,3 +93,10 @@ it('blames a misspelled image in a task on the name', () => {
   expect(askWhy(cluster, 'pod/typo')).toMatchSnapshot();
   expect(askWhy(cluster, 'pod/other')).toMatchSnapshot();
 });
+
+it.each([
+  ['a long argument', 'x=$(seq -s . 900); kubectl get deployment coredns -n kube-systm --cache-dir=$x'],
+  ['an assignment', 'n=kube-systm; kubectl get deployment coredns -n $n'],
+])('explains a failed line with %s', (_, line) => {
+  expect(askWhy(newSandbox(), '', { command: commandOnHost('base', line), isLatest: true })).toMatchSnapshot();
+});

@@ -1,5 +1,14 @@
 // Tests the recording, review and retry of attempts, with real terminals on a lab home.
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { kubectl } from '#app/run/kubectl.ts';
@@ -189,6 +198,28 @@ it('reviews exam tasks only after the exam, without other tasks or late commands
   reviews.retry(id, 6);
   expect(await user.type('hostname; echo done > answer.txt')).toBe(`${host}\n`);
   expect(user.session.check().points).toBe(100);
+});
+
+it('counts going back as no repair in an attempt before the test, or once the record of the test is gone', async () => {
+  const user = startLab();
+  const { session } = user;
+  await user.type('k get cm');
+  session.stop();
+  user.wait(60);
+  session.startTest('wl-offers');
+  await user.type('k get cm');
+  session.submit();
+
+  session.reviews.retry(1, 1);
+  expect(session.opened().kind).toBe('retry');
+
+  session.reviews.retry(2, 1);
+  await user.type('k get cm');
+  expect(session.opened().kind).toBe('retriedTest');
+
+  rmSync(join(user.home, 'attempts/2'), { recursive: true });
+  session.reviews.retry(session.reviews.resolve(undefined), 1);
+  expect(session.opened().kind).toBe('retry');
 });
 
 it('reviews the other commands if a line of the journal was cut', async () => {

@@ -471,6 +471,20 @@ describe('the text', () => {
     `);
   });
 
+  it('after a round of several drills has its totals', () => {
+    session.drills.start('storage');
+    giveUpAndContinue();
+    giveUpAndContinue();
+    expect(formatDrillRound(session.drills.stop(), style).replace(/dr-[\w-]+/g, 'ID')).toMatchInlineSnapshot(`
+      "
+      Storage: 0 of 5 done, 0 within target
+      0 of 2 right the first time
+      Missed: ID, ID
+      These come first in the next round. To retry now, run \`cka-lab drill missed\`.
+      "
+    `);
+  });
+
   it('after a single drill has no totals, and the solution only if the user has not seen it', () => {
     const finish = (givesUp: boolean): string => {
       session.drills.start('dr-uncordon');
