@@ -54,6 +54,7 @@ const cases: Record<string, string[]> = {
   file: [`echo a > ascii; echo é > utf8; file ascii utf8`],
   'names and addresses': [
     `echo '::1 ip6-localhost ip6-loopback' >> /etc/hosts; getent hosts ip6-localhost ::1; getent ahostsv4 ip6-localhost`,
+    `echo '192.0.2.9 printer' >> /etc/hosts; getent ahosts printer`,
     'getent hosts 192.0.2.1; echo $?; getent ahosts 192.0.2.1',
     'nslookup -type=ptr 10.96.0.1 10.96.0.10',
     'nslookup node01 nowhere; ip route get node01',
@@ -61,12 +62,14 @@ const cases: Record<string, string[]> = {
   'files for kubectl': [
     `printf '\\xff\\xfe\\x01' > data; kubectl create configmap c --from-file=data --dry-run=client -o yaml`,
     `kubectl create namespace a --dry-run=client -o yaml > a.yaml; kubectl create -f '*.yaml'`,
+    `mkdir dir; mv a.yaml dir; kubectl get -f 'dir/*.yaml' -o name; kubectl get -f '/root/d*/a.yaml' -o name`,
     'kubectl apply -f - < /dev/null',
     `printf 'a: \\xff' > kustomization.yaml; kubectl kustomize`,
   ],
   'values for helm': [
     'replicas() { helm template web kiosk --repo http://charts.lab:8080 "$@" | grep replicas; }',
     `echo 'replicaCount: 2' | replicas -f -`,
+    `echo 'replicaCount: 3' > values.yaml; replicas -f values.yaml`,
     'replicas -f http://charts.lab:8080/index.yaml',
     'replicas -f http://charts.lab:8080/values.yaml',
     'replicas -f http://nowhere.lab/values.yaml',
@@ -74,13 +77,20 @@ const cases: Record<string, string[]> = {
   'tools in a BusyBox container': [
     'kubectl run box --image=busybox -- sleep 600; sleep 15; box() { kubectl exec box -- sh -c "cd /tmp; $1"; }',
     `box 'dd if=/dev/zero of=big bs=1M count=2 2>/dev/null; : > big; wc -c < big'`,
-    `box 'dd if=/dev/zero of=big bs=1k count=2 2>/dev/null; echo end >> big; wc -c < big; tail -c 4 big'`,
+    `box 'dd if=/dev/zero of=big bs=1M count=2 2>/dev/null; echo end >> big; wc -c < big; tail -c 4 big'`,
     `box 'dd if=/dev/zero of=/tmp bs=1M count=2; echo $?'`,
     `box 'nslookup -type=ptr 10.96.0.1'`,
     `box 'dd if=/dev/zero bs=4 count=2 2>/dev/null | wc -c'`,
     `box 'dd if=/dev/urandom of=key bs=16 count=1 2>/dev/null; wc -c < key; tr -d "\\000" < key | grep -c -m 1 ""'`,
   ],
   'a policy for incoming packets': ['iptables -P INPUT DROP'],
+  'an empty address to advertise': [
+    `sed -i 's/advertise-address=.*/advertise-address=/' ${apiServer}; sleep 40; kubectl get --raw /readyz; echo`,
+  ],
+  'a negative number in etcd': [
+    'kubectl create priorityclass low --value=-2; pki=/etc/kubernetes/pki/etcd',
+    'etcdctl --cacert $pki/ca.crt --cert $pki/server.crt --key $pki/server.key get /registry/priorityclasses/low --print-value-only | od -An -tx1 | tr -d "\\n" | grep -o "10 fe.* ff 01"',
+  ],
   'a name to advertise': [
     `sed -i 's/advertise-address=.*/advertise-address=controlplane/' ${apiServer}; sleep 40`,
     'crictl logs $(crictl ps -a -q --name kube-apiserver | head -1) 2>&1 | tail -1',

@@ -3,8 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { node, programs } from '../../shipped/package.ts';
+import { ShellUser } from '../../shipped/shellUser.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'ssh-'));
 afterAll(() => rmSync(home, { recursive: true, force: true }));
@@ -49,3 +50,22 @@ it('passes stdin to the command unchanged, and reads commands from stdin if none
       .stdout,
   ).toBe('node02\n');
 });
+
+it.skipIf(process.platform === 'win32')(
+  "leads to the task's host in a repair, and an open shell keeps its variables",
+  async () => {
+    const user = new ShellUser([node, programs['cka-lab']]);
+    onTestFinished(() => user.close());
+    user.run(['exam', 'start', 'placement', '--seed', '1']);
+    const host = /ssh (cka\d+)/.exec(user.run(['exam', 'task', '4']).stdout)?.[1];
+    user.run(['ssh', `${host}`, 'kubectl create namespace work']);
+    user.run(['exam', 'finish', '--yes']);
+
+    await user.open(['shell', '--simulated']);
+    await user.type('note=kept');
+    user.run(['exam', 'repair', '--task', '4']);
+    await user.type('true');
+    expect(await user.type('echo $(hostname) $note')).toBe(`${host} kept\n`);
+    expect(user.run(['ssh'], { input: 'hostname\n' }).stdout).toBe(`${host}\n`);
+  },
+);

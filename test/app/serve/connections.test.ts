@@ -1,9 +1,11 @@
-// Tests many requests over one keep-alive connection, and an upgrade that the server does not offer.
+// Tests many requests over one keep-alive connection, and upgrades of a connection.
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { WebSocket } from 'ws';
 import { podOf, TestApiServer } from './fixture.ts';
 
 let lab: TestApiServer;
@@ -55,4 +57,23 @@ it('refuses to upgrade an exec request to another protocol', async () => {
       "unable to upgrade: the supported protocols are SPDY/3.1 and WebSocket (v5.channel.k8s.io, v4.channel.k8s.io)",
     ]
   `);
+});
+
+it('closes a WebSocket that forwards two ports only when both have ended', async () => {
+  await lab.post('/api/v1/namespaces/default/pods', podOf('closed'));
+  lab.cluster.advance(lab.cluster.now + 20_000);
+  const url = `wss://127.0.0.1:${lab.port}/api/v1/namespaces/default/pods/closed/portforward?ports=81,82`;
+  const socket = new WebSocket(url, 'v4.channel.k8s.io', lab.tls);
+  const failed: number[] = [];
+  // The first message of each channel has only its port. Odd channels carry errors.
+  socket.on('message', (bytes: Buffer) => {
+    if (bytes.length <= 3) return;
+    failed.push(bytes.readUInt8(0));
+    if (failed.length === 1) socket.send(Buffer.from('\x02GET / HTTP/1.1\r\n\r\n'));
+  });
+  await once(socket, 'open');
+  socket.send(Buffer.from('\x00GET / HTTP/1.1\r\n\r\n'));
+
+  const [code] = await once(socket, 'close');
+  expect([failed, code]).toEqual([[1, 3], 1000]);
 });

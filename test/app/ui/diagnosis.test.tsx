@@ -163,3 +163,12 @@ it('accepts the commands that go back at the prompt', async () => {
     stderr: 'cka-lab: in the app, run `cka-lab review`, or `cka-lab review --retry NUMBER`\n',
   });
 });
+
+it('leaves the details of a hidden fault out of the hints of a result', () => {
+  const { deps } = openTestApp(80, 24);
+  const gap = { rule: ['A rule.'], details: ['A detail.'], passage: undefined };
+  const hasDetails = (isHidden: boolean): boolean =>
+    listResultHints({ ...sampleDiagnosis, gap, isHidden }, deps.translations).some(({ text }) => text === 'A detail.');
+
+  expect([hasDetails(false), hasDetails(true)]).toEqual([true, false]);
+});

@@ -70,3 +70,20 @@ it('replays the lines that a sidecar has printed in one step', () => {
   });
   expect(late).toBe(early);
 });
+
+it.each([
+  ['toggles it', 'while true; do touch /tmp/ready; sleep 60; rm /tmp/ready; sleep 60; done', 'true false true'],
+  ['follows its only write', 'touch /tmp/ready; while true; do date; sleep 10; done', 'true true true'],
+  ['never writes it', 'while true; do date; sleep 10; done', 'false false false'],
+])('a probe reads a file beside an endless loop that %s', (_, script, readiness) => {
+  const readinessProbe = { exec: { command: ['cat', '/tmp/ready'] }, periodSeconds: 5 };
+  const spec = { containers: [{ name: 'c', image: 'busybox', command: ['sh', '-c', script], readinessProbe }] };
+  const cluster = new Cluster(settledClusterState('standard', '2026-11-21T01:00:00Z'));
+  const { stdout } = runScript(
+    cluster,
+    `kubectl run app --image=busybox --overrides='${JSON.stringify({ spec })}' > /dev/null; sleep 580
+    echo $(for i in 1 2 3; do sleep 60; kubectl get pod app -o jsonpath='{..containerStatuses[0].ready} '; done)`,
+  );
+
+  expect(stdout).toBe(`${readiness}\n`);
+});

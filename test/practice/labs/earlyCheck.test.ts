@@ -24,7 +24,7 @@ it('grades a right answer the same during the outage of a slow API server', () =
   setSlowApiServer(run.cluster.state.hosts, true);
   runScript(run.cluster, `ssh controlplane 'sudo sed -i "${edit}" /etc/kubernetes/manifests/kube-apiserver.yaml'`);
 
-  for (const seconds of [1, 5, 10, 20]) {
+  for (const seconds of [0, 1, 5, 30]) {
     runScript(run.cluster, `sleep ${seconds}`);
     expect(run.grade().points, `after ${seconds} s more`).toBe(100);
   }

@@ -81,6 +81,7 @@ const unparsed = (error: string): string[] =>
 
 it.each([
   ['the right values', `helm template ${scaled}`, []],
+  ['an empty document', `{ helm template ${scaled}; printf -- '---\\n# End\\n'; }`, []],
   [
     'a repeated key',
     `helm template ${scaled} | sed 's/replicas: 3/replicas: 1\\n  &/'`,

@@ -87,9 +87,9 @@ it('names a memory limit of the whole Pod that is too low for its sandbox', () =
   expect(askWhy(cluster, 'pod/tiny')).toMatchSnapshot();
 });
 
-it('blames a misspelled image in a task on the name', () => {
+it('tells a misspelled image in a task from one that is not simulated', () => {
   const cluster = newSandbox();
-  runSetup(cluster, 'kubectl run typo --image=ngnix; kubectl run other --image=registry.example.org/app; sleep 30');
+  runSetup(cluster, 'kubectl run typo --image=ngnix; kubectl run other --image=couchdb; sleep 30');
   expect(askWhy(cluster, 'pod/typo')).toMatchSnapshot();
   expect(askWhy(cluster, 'pod/other')).toMatchSnapshot();
 });

@@ -145,3 +145,18 @@ it('is graded when it is stopped, and its result can be disputed, exported and m
   const invalid = formatProgressExport({ ...rest, finalChecks: finalChecks.map((one) => ({ ...one, points: 101 })) });
   expect(() => parseProgressExport(invalid, 'file')).toThrow('finalChecks.0.points');
 });
+
+it('does not take going back in a final check for the repair of a lost test of its task', async () => {
+  const fixture = new AttemptFixture();
+  const { session } = fixture;
+  session.startTest(roleTask);
+  await fixture.type('kubectl create namespace work');
+  session.submit();
+
+  fixture.wait(60);
+  start(roleTask, 'wrong/all-verbs.sh', fixture);
+  await fixture.type(setVerbs('get'));
+  session.finalChecks.submit();
+  session.reviews.retry(session.reviews.resolve(undefined), 1);
+  expect(session.opened().kind).toBe('retry');
+});

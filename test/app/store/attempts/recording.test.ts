@@ -11,8 +11,10 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { withLease } from '#app/cluster/lease.ts';
 import { kubectl } from '#app/run/kubectl.ts';
 import { decodeLine, encodeLine, maxJournalSize } from '#app/store/attempts/journal.ts';
+import { recordClientWrites } from '#app/store/attempts/stepRecorder.ts';
 import { currentSaveFormat } from '#app/store/format.ts';
 import { AttemptFixture } from './fixture.ts';
 
@@ -220,6 +222,28 @@ it('counts going back as no repair in an attempt before the test, or once the re
   rmSync(join(user.home, 'attempts/2'), { recursive: true });
   session.reviews.retry(session.reviews.resolve(undefined), 1);
   expect(session.opened().kind).toBe('retry');
+});
+
+it('records the exec request of an API client, but not its reads', async () => {
+  const user = startLab();
+  await user.type('k run box --image=busybox -- sleep 600');
+  user.wait(30);
+
+  const lease = user.terminal.openLease();
+  const credential = { kind: 'component', user: 'admin', groups: ['system:masters'] } as const;
+  const path = '/api/v1/namespaces/default/pods/box';
+  withLease(lease, () => {
+    const client = recordClientWrites(lease, lease.cluster.transport!);
+    client.request({ method: 'GET', path, credential });
+    client.request({
+      method: 'GET',
+      path: `${path}/exec`,
+      query: { command: ['touch', '/tmp/a'], stdout: 'true' },
+      credential,
+    });
+  });
+
+  expect(user.summarize().slice(1)).toEqual([`(client) GET ${path}/exec: null, 0`]);
 });
 
 it('reviews the other commands if a line of the journal was cut', async () => {

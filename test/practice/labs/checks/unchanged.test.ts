@@ -61,6 +61,11 @@ it('reports an object and a file that must not be created', async () => {
   - {id: file, kind: unchanged, title: t, weight: 25, host: node01, path: /tmp/new}`;
   const script = 'kubectl delete configmap shelf-z; kubectl create configmap new; ssh node01 touch /tmp/new';
 
+  expect(await gradeScript({ checks: absent, prepare }, 'kubectl delete configmap shelf-z')).toEqual({
+    made: 'passed',
+    object: 'passed',
+    file: 'passed',
+  });
   expect(await gradeScript({ checks: absent, prepare }, script)).toEqual({
     made: 'passed',
     object: ['no ConfigMap new in namespace default: it was created'],

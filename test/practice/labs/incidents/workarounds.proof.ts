@@ -73,6 +73,13 @@ const shortcuts: Repair[] = [
   [
     'tracker',
     'secret-key',
+    `kubectl create configmap token -n parcels --from-literal=API_TOKEN=7f3a9c1e52d8
+    kubectl set env deployment tracking -n parcels --from=configmap/token`,
+    'workarounds: in Deployment tracking, the variable API_TOKEN of container tracking is a key of a Secret: it is {"configMapKeyRef":{"key":"API_TOKEN","name":"token"}}',
+  ],
+  [
+    'tracker',
+    'secret-key',
     'kubectl set env deployment tracking -n parcels API_TOKEN=7f3a9c1e52d8',
     'workarounds: in Deployment tracking, the variable API_TOKEN of container tracking is a key of a Secret: it is "7f3a9c1e52d8"',
   ],
