@@ -79,3 +79,24 @@ it('explains an annotation that is not simulated, until it is removed', () => {
     '502',
   );
 });
+
+it('names a memory limit of the whole Pod that is too low for its sandbox', () => {
+  const cluster = newSandbox();
+  const spec = { resources: { limits: { memory: '2Mi' } } };
+  runSetup(cluster, `kubectl run tiny --image=nginx --overrides='${JSON.stringify({ spec })}'; sleep 20`);
+  expect(askWhy(cluster, 'pod/tiny')).toMatchSnapshot();
+});
+
+it('tells a misspelled image in a task from one that is not simulated', () => {
+  const cluster = newSandbox();
+  runSetup(cluster, 'kubectl run typo --image=ngnix; kubectl run other --image=couchdb; sleep 30');
+  expect(askWhy(cluster, 'pod/typo')).toMatchSnapshot();
+  expect(askWhy(cluster, 'pod/other')).toMatchSnapshot();
+});
+
+it.each([
+  ['a long argument', 'x=$(seq -s . 900); kubectl get deployment coredns -n kube-systm --cache-dir=$x'],
+  ['an assignment', 'n=kube-systm; kubectl get deployment coredns -n $n'],
+])('explains a failed line with %s', (_, line) => {
+  expect(askWhy(newSandbox(), '', { command: commandOnHost('base', line), isLatest: true })).toMatchSnapshot();
+});

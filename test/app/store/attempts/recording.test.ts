@@ -1,9 +1,20 @@
 // Tests the recording, review and retry of attempts, with real terminals on a lab home.
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { withLease } from '#app/cluster/lease.ts';
 import { kubectl } from '#app/run/kubectl.ts';
 import { decodeLine, encodeLine, maxJournalSize } from '#app/store/attempts/journal.ts';
+import { recordClientWrites } from '#app/store/attempts/stepRecorder.ts';
 import { currentSaveFormat } from '#app/store/format.ts';
 import { AttemptFixture } from './fixture.ts';
 
@@ -189,6 +200,50 @@ it('reviews exam tasks only after the exam, without other tasks or late commands
   reviews.retry(id, 6);
   expect(await user.type('hostname; echo done > answer.txt')).toBe(`${host}\n`);
   expect(user.session.check().points).toBe(100);
+});
+
+it('counts going back as no repair in an attempt before the test, or once the record of the test is gone', async () => {
+  const user = startLab();
+  const { session } = user;
+  await user.type('k get cm');
+  session.stop();
+  user.wait(60);
+  session.startTest('wl-offers');
+  await user.type('k get cm');
+  session.submit();
+
+  session.reviews.retry(1, 1);
+  expect(session.opened().kind).toBe('retry');
+
+  session.reviews.retry(2, 1);
+  await user.type('k get cm');
+  expect(session.opened().kind).toBe('retriedTest');
+
+  rmSync(join(user.home, 'attempts/2'), { recursive: true });
+  session.reviews.retry(session.reviews.resolve(undefined), 1);
+  expect(session.opened().kind).toBe('retry');
+});
+
+it('records the exec request of an API client, but not its reads', async () => {
+  const user = startLab();
+  await user.type('k run box --image=busybox -- sleep 600');
+  user.wait(30);
+
+  const lease = user.terminal.openLease();
+  const credential = { kind: 'component', user: 'admin', groups: ['system:masters'] } as const;
+  const path = '/api/v1/namespaces/default/pods/box';
+  withLease(lease, () => {
+    const client = recordClientWrites(lease, lease.cluster.transport!);
+    client.request({ method: 'GET', path, credential });
+    client.request({
+      method: 'GET',
+      path: `${path}/exec`,
+      query: { command: ['touch', '/tmp/a'], stdout: 'true' },
+      credential,
+    });
+  });
+
+  expect(user.summarize().slice(1)).toEqual([`(client) GET ${path}/exec: null, 0`]);
 });
 
 it('reviews the other commands if a line of the journal was cut', async () => {
