@@ -1,4 +1,6 @@
 // Tests the one rule for confirmations: a typed command asks before it loses work, and a script is refused a real change.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -55,7 +57,7 @@ it('says that stopping a test grades it, and does not ask before it refuses a re
   expect(computer.session.current()?.kind).toBe('test');
 });
 
-it('exports nothing over another file if the user declines', async () => {
+it('exports over another file only if the user agrees', async () => {
   const computer = new Computer();
   const file = join(createUser().home, 'work.yaml');
   writeFileSync(file, work);
@@ -66,6 +68,23 @@ it('exports nothing over another file if the user declines', async () => {
     'FILE exists and is not an export of cka-lab. Overwrite it? [y/N] n\n',
   ]);
   expect(readFileSync(file, 'utf8')).toBe(work);
+
+  expect((await computer.runAndAnswer('y', 'progress', 'export', file)).status).toBe(0);
+  expect(readFileSync(file, 'utf8')).toBe((await computer.run('progress', 'export', '-')).output);
+});
+
+it('serves with the kubeconfig of the user after --yes', { skip: process.platform === 'win32' }, async () => {
+  const { home } = createUser();
+  const file = join(home, 'work.yaml');
+  writeFileSync(file, work);
+  const env = { PATH: process.env.PATH, HOME: home, CKA_LAB_HOME: join(home, 'lab'), CKA_LAB_PROFILE: 'plain' };
+  const child = spawn(node, [programs['cka-lab'], 'serve', '--port', '0', '--kubeconfig', file, '--yes'], { env });
+  const exited = once(child, 'exit');
+
+  await Promise.race([once(child.stdout, 'data'), exited]);
+  child.kill('SIGTERM');
+  await exited;
+  expect(readFileSync(file, 'utf8').match(/^current-context: .*/gm)).toEqual(['current-context: cka-lab']);
 });
 
 it('does not ask about a lab in which nothing was changed', async () => {

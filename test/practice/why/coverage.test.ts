@@ -5,7 +5,7 @@ import { loadLanguages } from '#app/content/translations.ts';
 import { readProducedSentences } from './sentences.ts';
 
 /** Lower this when you remove a known gap. Never raise it. */
-const gapCount = 60;
+const gapCount = 59;
 
 const knownGaps: string[] = JSON.parse(readFileSync(new URL('knownGaps.json', import.meta.url), 'utf8'));
 
