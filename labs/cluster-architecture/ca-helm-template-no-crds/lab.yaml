@@ -48,23 +48,35 @@ checks:
     weight: 40
     items: [1]
     path: flagship.yaml
-    as: lines
+    as: manifests
     conditions:
-      - that: 'value.exists(l, l == "kind: Deployment") && value.exists(l, l == "helm.sh/chart: flagship-__VERSION__")'
-        expect: Deployments rendered from flagship-__VERSION__
-        found: '!value.exists(l, l == "kind: Deployment") ? "no Deployment" : (value.filter(l, l.startsWith("helm.sh/chart: ")) + ["no helm.sh/chart label"])[0]'
       - that: >-
-          !("helm.sh/chart: flagship-__VERSION__" in value) ||
-          value.exists(l, l.startsWith("image: ") && l.contains("nginx:" + {"2.2.4": "1.27", "2.3.1": "1.28"}["__VERSION__"]))
-        expect: the image of that chart version
-        found: 'value.filter(l, l.startsWith("image: ")).distinct()'
-      - that: 'value.filter(l, l.startsWith("namespace: ")).map(l, l.replace("\"", "")).distinct() == ["namespace: __SPACE__"]'
-        expect: all resources in namespace __SPACE__
-        found: 'value.filter(l, l.startsWith("namespace: ")).distinct()'
-      - that: 'size(value.filter(l, l == "kind: Deployment")) == 2 && "kind: Service" in value'
+          size(value.filter(d, d.kind == "Deployment").map(d, fields(d)[?"metadata.name"].orValue("")).distinct()) == 2 &&
+          value.exists(d, d.kind == "Service")
         expect: the whole chart, with both Deployments and the Service
-        found: 'value.filter(l, l.startsWith("kind: ")).map(l, l.replace("kind: ", ""))'
-      - that: '!value.exists(l, l == "kind: CustomResourceDefinition")'
+        found: value.map(d, d.kind)
+      - that: >-
+          value.map(d, fields(d)).filter(o, o.kind != "CustomResourceDefinition")
+          .map(o, o[?"metadata.labels.helm.sh/chart"].orValue("it is not set")).distinct() == ["flagship-__VERSION__"]
+        expect: manifests rendered from flagship-__VERSION__
+      - that: >-
+          value.map(d, fields(d)).all(o, o.kind != "Deployment" ||
+          o[?"metadata.labels.helm.sh/chart"].orValue("") != "flagship-__VERSION__" ||
+          o[?"spec.template.spec.containers[0].image"].orValue("")
+          .contains("nginx:" + {"2.2.4": "1.27", "2.3.1": "1.28"}["__VERSION__"]))
+        expect: the image of that chart version
+        found: >-
+          value.filter(d, d.kind == "Deployment")
+          .map(d, fields(d)[?"spec.template.spec.containers[0].image"].orValue("it is not set")).distinct()
+      - that: >-
+          value.map(d, fields(d)).filter(o, o.kind != "CustomResourceDefinition")
+          .map(o, o[?"metadata.labels.app.kubernetes.io/instance"].orValue("it is not set")).distinct() == ["flagship"]
+        expect: the release name flagship
+      - that: >-
+          value.map(d, fields(d)).filter(o, o.kind != "CustomResourceDefinition")
+          .map(o, o[?"metadata.namespace"].orValue("it is not set")).distinct() == ["__SPACE__"]
+        expect: all resources in namespace __SPACE__
+      - that: '!value.exists(d, d.kind == "CustomResourceDefinition")'
         expect: no CRDs
         main: true
         found: '"flagship.yaml contains a CustomResourceDefinition"'
@@ -75,19 +87,30 @@ checks:
     weight: 5
     kept: true
     path: flagship.yaml
-    as: lines
+    as: manifests
     ifExists: true
     conditions:
+      # The version, the release name and the namespace belong to item 1, so they are not changed values.
       - that: >-
-          ("kind: ServiceAccount" in value || !("kind: Service" in value)) &&
-          value.all(l, !l.matches("^((replicas|port|imagePullPolicy): |type: [A-Z])") ||
-          l in ["replicas: 1", "type: ClusterIP", "port: 80", "imagePullPolicy: IfNotPresent"]) &&
-          value.filter(l, l.startsWith("image: ")).all(l, l.contains("docker.io/nginx:") &&
-          "app.kubernetes.io/version: \"" + l.split(":")[2] in value) &&
-          !value.exists(l, l.matches("^(affinity|nodeSelector|tolerations|limits|requests):"))
+          value.map(d, fields(d)).filter(o, o.kind != "CustomResourceDefinition")
+          .map(o, o.filter(path, !(
+          path in ["apiVersion", "kind", "metadata.namespace", "spec.ports[0].name", "spec.ports[0].targetPort"] ||
+          path.matches("^metadata.labels.(helm.sh/chart|app.kubernetes.io/(version|managed-by))$") ||
+          path.matches("([lL]abels|selector).app.kubernetes.io/(instance|component)$") ||
+          path.matches("containers.0..(name|ports.0..(name|containerPort))$") ||
+          path.matches("([lL]abels|selector).app.kubernetes.io/name$") && o[path] == "flagship" ||
+          path in ["metadata.name", "spec.template.spec.serviceAccountName"] &&
+          o[path].replace(o[?"metadata.labels.app.kubernetes.io/instance"].orValue("") + "-flagship", "flagship")
+          in ["flagship", "flagship-bridge", "flagship-lookout"] ||
+          path + ": " + o[path] in ["spec.replicas: 1", "spec.type: ClusterIP", "spec.ports[0].port: 80",
+          "spec.template.spec.containers[0].imagePullPolicy: IfNotPresent",
+          "spec.template.spec.containers[0].image: docker.io/nginx:" + o[?"metadata.labels.app.kubernetes.io/version"].orValue("")]
+          )).map(path, o.kind + " " + o[?"metadata.name"].orValue("") + " has " + path + ": " + o[path]))
+          .filter(list, size(list) > 0) == []
         expect: the chart's defaults for all other values
-        found: >-
-          value.filter(l, l.matches("^(replicas|type|port|image|imagePullPolicy|affinity|nodeSelector|tolerations|limits|requests):")).distinct()
+      - that: 'value.exists(d, d.kind == "ServiceAccount") || !value.exists(d, d.kind == "Service")'
+        expect: the ServiceAccount that the chart creates by default
+        found: '"flagship.yaml contains no ServiceAccount"'
   - id: release
     kind: host
     title: The release has the required version and configuration
