@@ -205,7 +205,9 @@ export class FollowingShell extends ExamShell implements CliProgramHost {
       this.dotfiles.restore(this.lease.cluster.state);
       this.terminal.reopenAtLogin(this.outermost, !wasUntrusted);
       this.outermost = 0;
-      if (this.terminal.machine.hostname !== hostname) write(`Connection to ${hostname} closed.\n`);
+      // An exam's repair opens a shell on its host, and the one on the base host stays open.
+      const isOpen = this.terminal.state.shells.some(({ host }) => host === hostname);
+      if (!isOpen) write(`Connection to ${hostname} closed.\n`);
       this.note();
     });
     return true;

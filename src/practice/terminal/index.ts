@@ -135,10 +135,11 @@ export class UserTerminal {
 
   /** Call after the cluster was replaced. Returns false if a shell is not where the user starts in the new one. */
   returnHome(): boolean {
-    const { host, user, changes } = loginOf(this.cluster().state);
+    const { state } = this.cluster();
+    const { host, user, changes } = loginOf(state);
     const isAtLogin = this.machine.user === user && this.shells.every(({ machine }) => machine.hostname === host);
     if (isAtLogin) returnHome(this.shell);
-    return isAtLogin && changes.length === 0;
+    return isAtLogin && changes.length === 0 && !findRepairHost(state);
   }
 
   /**

@@ -1,5 +1,7 @@
 // Tests the way through an exam's lost tasks on the command line.
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
+import { node, programs } from '../../shipped/package.ts';
+import { ShellUser } from '../../shipped/shellUser.ts';
 import { Computer } from '../ui/simulatedUser/computer.ts';
 
 it('names one command that leads through the lost tasks, and reports them as repaired', async () => {
@@ -62,6 +64,18 @@ it('still opens the work of a task that another one on its subject has repaired'
   expect(output.split('\n')[0]).toMatch(/^Task 5 lost (\d+) of \1 points\. It continues from where you stopped\.$/);
 });
 
+it('retries an exam task on its host if no command was typed in a simulated shell', async () => {
+  const computer = new Computer();
+  const { session } = computer;
+  session.exam.start('placement', { seed: 3 });
+  const [host] = session.exam.open(5).hosts;
+  computer.type('touch notes.txt');
+  await computer.run('exam', 'finish', '--yes');
+
+  expect((await computer.run('review', '--retry', '1')).status).toBe(0);
+  expect(session.terminal()?.shells.map((shell) => shell.host)).toEqual(['base', host]);
+});
+
 it('shows the solutions of unopened tasks, whose setup can use ssh, and names the first exam in the list of reviews', async () => {
   const computer = new Computer();
   const { exam, solutions } = computer.session;
@@ -95,3 +109,22 @@ it('offers neither repairs nor solutions after an exam without a loss', async ()
     "
   `);
 });
+
+it.runIf(process.platform !== 'win32')(
+  "moves the simulated shell in which it is typed to the task's host",
+  async () => {
+    const user = new ShellUser([node, programs['cka-lab']]);
+    onTestFinished(() => user.close());
+    const [first, second] =
+      user.run(['exam', 'start', 'placement', '--seed', '1']).stdout.match(/cka\d{4}(?= {2})/g) ?? [];
+    user.run(['shell'], { input: `ssh ${first} touch first.txt\nssh ${second} touch second.txt\n` });
+    user.run(['exam', 'finish', '--yes']);
+    await user.open(['shell']);
+
+    expect(await user.type('cka-lab exam repair > /dev/null')).toBe('');
+    expect([user.prompt, await user.type('ls first.txt')]).toEqual([`candidate@${first}:~$`, 'first.txt\n']);
+
+    expect(await user.type('cka-lab exam repair --skip > /dev/null')).toBe(`Connection to ${first} closed.\n`);
+    expect([user.prompt, await user.type('ls second.txt')]).toEqual([`candidate@${second}:~$`, 'second.txt\n']);
+  },
+);
