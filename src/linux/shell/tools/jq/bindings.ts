@@ -105,12 +105,17 @@ export function* evaluateReduction(
 
   for (const first of jq.run(node.first, item, scope)) {
     const draft = node.type === 'reduce' && !item.path ? new JqDraft() : undefined;
+    // jq backtracks after each step, which restores the path of the initial value. Any other value has no path.
+    const restorePath = (value: JqValue = null): JqItem => ({
+      value,
+      path: value === first.value ? first.path : undefined,
+    });
     let state: JqItem | undefined = first;
     for (const inner of bindEach()) {
-      const before: JqItem = state ?? { value: null, path: item.path && [] };
+      const before: JqItem = restorePath(state?.value);
       state = draft ? reduceInPlace(before, inner, draft) : yield* runStep(before, inner);
       if (jq.shouldPause(state && state.value !== before.value ? countMembers(state.value) : 0)) yield 'pause';
     }
-    if (node.type === 'reduce') yield state ?? { value: null, path: undefined };
+    if (node.type === 'reduce') yield restorePath(state?.value);
   }
 }
