@@ -4,6 +4,9 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { openLab } from '#app/cluster/index.ts';
+import { withLease } from '#app/cluster/lease.ts';
+import { createCommandPublisher } from '#app/cluster/runningCommands.ts';
 import { node, programs } from '../../shipped/package.ts';
 import { ShellUser } from '../../shipped/shellUser.ts';
 import { Computer } from '../ui/simulatedUser/computer.ts';
@@ -146,6 +149,40 @@ describe.runIf(process.platform !== 'win32').each(['--simulated', '--native'])('
     }
   });
 });
+
+it.runIf(process.platform !== 'win32')('asks on standard error if a script redirects its output', async () => {
+  const user = createUser();
+  const file = join(user.home, 'work.yaml');
+  writeFileSync(file, work);
+  writeFileSync(join(user.home, 's.sh'), `cka-lab progress export ${file} > ${join(user.home, 'log')}\n`);
+  await user.open(['shell', '--native'], 'bash', { CKA_LAB_PROFILE: 'plain' });
+
+  expect((await user.type('bash ~/s.sh')).replace(file, 'FILE')).toBe(
+    'FILE exists and is not an export of cka-lab. Overwrite it? [y/N]',
+  );
+  expect(await user.type('n')).toBe('');
+  expect([readFileSync(file, 'utf8'), readFileSync(join(user.home, 'log'), 'utf8')]).toEqual([work, '']);
+});
+
+it.runIf(process.platform !== 'win32')(
+  'runs kubectl for another task if the user agrees to stop a command',
+  async () => {
+    const user = createUser();
+    const [, second] = user.run(['exam', 'start', 'placement', '--seed', '1']).stdout.match(/cka\d{4}(?= {2})/g) ?? [];
+    user.run(['exam', 'task', '1']);
+    await user.open(['shell', '--native']);
+    await user.type('kubectl get nodes');
+
+    const lease = openLab(user.labHome);
+    withLease(lease, () => createCommandPublisher(lease)(['vim pod.yaml']));
+    user.run(['exam', 'task', '2']);
+
+    expect(await user.type(`kubectl get node ${second} -o name`)).toBe(
+      `Only one task's cluster can run at a time. Connect to the cluster of task 2? This stops "vim pod.yaml" in another window. Unsaved edits are lost. [y/N]`,
+    );
+    expect(await user.type('y')).toBe(`node/${second}\n`);
+  },
+);
 
 describe('without a terminal', () => {
   it('does not ask in a script that is piped into the simulated shell', () => {
