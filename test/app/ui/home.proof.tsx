@@ -45,6 +45,26 @@ it('opens a section without an answer, and does not ask a user with progress', a
   expect(frame()).toMatch(/ Today ─.* 1 done · \d+ min left\n/);
 });
 
+it('says that the daily time is done while a lab is still in progress', async () => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'some', minutes: 30 });
+  student.study(3);
+  const lab = 'sn-ingress-repair';
+  student.takeExam('mock-a');
+  student.attempt(lab, { points: 40 });
+  student.store.changeProgress((draft) => {
+    draft.opened = {
+      lab,
+      startedAt: student.now,
+      hints: 0,
+      before: { objects: {}, files: {} },
+    };
+  });
+
+  const { frame } = await openHome(student, 80, 24);
+  expect(frame()).toMatch(/ Today ─.* daily time done\n/);
+});
+
 it.each([
   [80, 24, 'en'],
   [120, 35, 'en'],

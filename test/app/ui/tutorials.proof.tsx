@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { readLabs, readTutorials } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
+import { finishTutorial } from '#app/ui/screens/results/tutorial.tsx';
 import { openTutorial } from '#app/ui/screens/sandbox/open.ts';
 import { renderMissedPredictions } from '#app/ui/screens/tutorial/text.ts';
 import { stripStyles } from '#app/ui/text/width.ts';
@@ -10,6 +11,9 @@ import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { maskDiagram } from '../../masks.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
+import { readBuiltInCatalog } from '../../practice/progress/study/catalog.ts';
+import { Student } from '../../practice/progress/study/student.ts';
+import { openHome } from './study.ts';
 import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
 
 /** Opens the list with the first real tutorials. `first` is finished, and `pods` is at its last step. */
@@ -171,4 +175,25 @@ it("shows the scheduler's scores and the path of a log, and repeats a missed pre
   expect(
     renderMissedPredictions(runner.current().lab, { score: 0, get: 0 }, app.textStyle(100)).map(stripStyles),
   ).toEqual(['~ How the scheduler scores nodes: Where will the Pod run? The answer is "On node01".']);
+});
+
+it('leads from the end of a tutorial to the lost task that offered it, and not to a repaired one', async () => {
+  const student = new Student({}, readBuiltInCatalog());
+  const [repaired, lost] = ['gen-cluster-2-42110', 'gen-rbac-2-755404'];
+  student.progress.setGoal({ experience: 'some' });
+  student.test(repaired, { points: 40 });
+  student.attempt(repaired);
+  student.test(lost, { points: 0 });
+
+  const { id, steps } = student.session.tutorial.find(student.progress.findLessonAfter('test', lost)!.id);
+  const { app, frame } = await openHome(student, 120, 35);
+  student.store.enter(initialClusterState('standard'));
+  student.store.changeProgress((draft) => {
+    draft.walk = { walk: id, step: steps.at(-1)!.id, done: 'here' };
+  });
+  app.show(finishTutorial(app));
+  await waitForStableFrame();
+
+  expect(frame()).toMatch(new RegExp(`▌ Lab +${student.outline(lost).title} `));
+  expect(frame()).not.toContain(student.outline(repaired).title);
 });

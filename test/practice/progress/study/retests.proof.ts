@@ -267,6 +267,22 @@ describe('a retest', () => {
     expect(retest.id).toMatch(/^incident-1-\d+$/);
   });
 
+  it('of an incident is the same incident if the user has met every other one that the search finds', () => {
+    const id = 'incident-1-79582';
+    const student = new Student({}, catalog);
+    student.test(id, { points: 0 });
+
+    const findRetestId = (): string | undefined => student.progress.snapshot().losses[0]?.findTask()?.id;
+    const met: string[] = [];
+    for (let next: string | undefined = id; next && !met.includes(next); next = findRetestId()) {
+      student.attempt(next);
+      met.push(next);
+    }
+
+    expect(met.length).toBeGreaterThan(12);
+    expect(findRetestId()).toBe(id);
+  });
+
   it('follows only the faults whose symptoms remained', () => {
     const student = new Student({}, catalog);
     const draws = Array.from({ length: 400 }, (_, seed) => drawIncident(catalog.incidents, { level: 2, seed })!);
@@ -512,6 +528,16 @@ describe('a lesson', () => {
     student.complete(listRetests(student)[0]!);
     student.sleep();
     expect(listOffers(student)).toEqual([]);
+  });
+
+  it('leads back to its lost task only until that is repaired', () => {
+    const student = createStudent();
+    student.test(roles, { points: 0 });
+    const { id } = student.progress.findLessonAfter('test', roles)!;
+    expect(student.progress.findTaskBehindLesson(id)?.id).toBe(roles);
+
+    student.attempt(roles);
+    expect(student.progress.findTaskBehindLesson(id)).toBeUndefined();
   });
 
   it('follows a failed retest, even if another test of its skill was solved in between', () => {

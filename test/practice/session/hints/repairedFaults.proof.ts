@@ -22,6 +22,15 @@ it('counts the lost points against the skills of the fault that is still open', 
   });
 });
 
+it('blames no single fault if the points were lost although every fault is repaired', () => {
+  const faults = ['apiserver-flag', 'service-target-port'].map(getFault);
+  const lab = createIncident({ level: 2, seed: 1 }, { ...readIncidentCatalog(), faults });
+  const state = copyClusterState(prepareIncident(lab).state);
+  for (const fault of lab.incident.faults) repairFault(state, fault);
+
+  expect(describeOpenFaults({ incidents: readIncidentCatalog }, lab, state)).toEqual({});
+});
+
 it('names no object that only the test of a symptom creates', () => {
   const lab = createIncidentWith('kube-proxy-server');
   const chain = findFailureChain(prepareIncident(lab).state, lab, [], { isForReport: true });
