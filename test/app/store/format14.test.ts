@@ -11,6 +11,7 @@ import { loadLab } from '#practice/labs/index.ts';
 import { loadPage } from '#practice/labs/pages/load.ts';
 import { createEmptyProgress } from '#practice/progress/index.ts';
 import { formatProgressExport, parseProgressExport } from '#practice/session/progressExport.ts';
+import { initialClusterState } from '../../practice/labs/learner.ts';
 import { AttemptFixture } from './attempts/fixture.ts';
 import { reviewLabs } from './attempts/reviewLab.ts';
 import { setSaveFormat } from './savedData.ts';
@@ -129,4 +130,23 @@ it('marks the protective check of a saved exam that was not scored', () => {
 it('resets a negative time in a running exam', () => {
   const exam: Json = { tasks: [{ time: -4 }, { time: 7 }] };
   expect(migrateSaved('exam', exam, { format: 13 })).toEqual({ tasks: [{ time: 0 }, { time: 7 }] });
+});
+
+it('rounds the fractional times of a cluster, and ends only the backoff of a failed reconcile', () => {
+  const agenda = [
+    { seq: 1, at: 5000.75 },
+    { seq: 2, at: 7000, failures: 1 },
+    { seq: 3, at: 9000.75, failures: 2 },
+  ];
+  const state = initialClusterState('standard');
+  const saved: Json = { ...state, sim: { ...state.sim, now: 1000.75, agenda } };
+
+  expect(migrateSaved('cluster', saved, { format: 13 }).sim).toMatchObject({
+    now: 1001,
+    agenda: [
+      { seq: 3, at: 1001, failures: 2 },
+      { seq: 1, at: 5001 },
+      { seq: 2, at: 7000, failures: 1 },
+    ],
+  });
 });

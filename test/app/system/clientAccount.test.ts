@@ -34,3 +34,8 @@ it('finds a client at ::1', () => {
   const overIpv6 = { ...connection, localAddress: '::1', remoteAddress: '::1' };
   expect([1000, 1001].map((uid) => isClientAdmitted(overIpv6, tables(uid), 1000))).toEqual([true, false]);
 });
+
+it('refuses a connection that was reset before its address was read, even if there are no tables', () => {
+  const reset = { ...connection, remoteAddress: undefined, remotePort: undefined };
+  expect([listener, ''].map((tables) => isClientAdmitted(reset, tables, 1000))).toEqual([false, false]);
+});

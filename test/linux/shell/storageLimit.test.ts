@@ -35,6 +35,17 @@ it('stops an endless pipeline at the limit, and stores a large stream whole', as
 
 const stopped = 'No space left on device (cka-lab stores at most 64 MiB of files per cluster)';
 
+it('keeps the earlier text of a file, and only the size of a stream of text that reaches the limit', async () => {
+  const user = new TerminalDriver(initialClusterState('standard'));
+  await user.type(`${createFile}; echo kept > note`);
+  await expectScreen(user, 'cat a a a >> note', `cat: ${stopped}\n`);
+  await expectScreen(
+    user,
+    'find note -size +30M; cat note; truncate -s 5 note; cat note',
+    'note\ncat: note: File too large (cka-lab: only the size of filler over 4 MiB is stored)\nkept\n',
+  );
+});
+
 it.each([
   ['cat /dev/zero > big', `cat: ${stopped}`],
   ['cat /dev/zero | tee big >/dev/null', `tee: ${stopped}`],

@@ -51,3 +51,23 @@ it('simulates only the end of a long pause, unless the loop writes a file', () =
   expect(countOldLines('echo ok')).toBe(0);
   expect(countOldLines('echo ok | tee /tmp/last')).toBeGreaterThan(100);
 });
+
+it('handles a signal on time if it arrives during a long pause', () => {
+  const { cluster, run } = startLoad();
+  const container = {
+    name: 'load',
+    image: 'busybox',
+    command: ['sh', '-c', 'trap "echo stopping" TERM; while true; do wget -qO/dev/null web; done'],
+    lifecycle: { preStop: { sleep: { seconds: 20 } } },
+  };
+  run(`kubectl delete pod load --now
+    kubectl run load --image=busybox --overrides='${JSON.stringify({ spec: { containers: [container] } })}'; sleep 10`);
+
+  const deletedAt = cluster.now;
+  run('kubectl delete pod load --grace-period=120 --wait=false');
+  cluster.advance(cluster.now + 90_000);
+
+  const [time = '', line] = run('kubectl logs load --timestamps').split(' ');
+  expect(line).toBe('stopping\n');
+  expect((Date.parse(time) - deletedAt) / 1000).toBeCloseTo(20, -1);
+});

@@ -43,6 +43,16 @@ it('is down for about 25 seconds in a test, and briefly once the test has become
   expect(measureOutage()).toBeLessThan(5);
 });
 
+it('grades a test in which the API server gets no sandbox, because a hostPath is missing', () => {
+  const { store, run } = createSession();
+  enterTest(store, lab);
+  run('kubectl create configmap offers -n shop');
+  run(`ssh controlplane sudo sed -i -e 's,/etc/ssl/certs,/etc/ssl/cert,' -e s/DirectoryOrCreate/Directory/ \\
+    /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 60`);
+
+  expect(endTest(store)?.points).toBe(0);
+});
+
 it('is down for about 25 seconds in an exam', () => {
   const { session, measureOutage } = createSession();
   session.exam.start(reviewExam.id);
