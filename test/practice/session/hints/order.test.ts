@@ -104,7 +104,6 @@ describe('after a mistake', () => {
       "1 of 3, rule: The binding mode decides when a volume is created.
         [Docs > StorageClasses: volumeBindingMode]
       2 of 3, what: StorageClass archive has \`volumeBindingMode: Immediate\`, which fails the check "The class is right". You set it at 0:00, with \`kubectl apply\`.
-        Write a manifest.
         The binding mode decides when a volume is created. Use \`WaitForFirstConsumer\`.
       3 of 3, repair: (steps)"
     `);
