@@ -37,9 +37,11 @@ export function listWantedNamespaces({ task: { lab }, work }: BlameContext): str
   return [...names].filter((name) => name !== 'default' && statesValue(lab, name));
 }
 
-/** In `kubectl config`, a namespace is a value to store. */
-const lacksNamespace = (words: readonly string[]): boolean =>
-  words.some(isClientName) && !words.some((word) => /^(-n|-A$|--namespace|--all-namespaces|config$)/.test(word));
+/** In `kubectl config`, a namespace is a value to store. The words after `--` belong to another program. */
+function lacksNamespace(words: readonly string[]): boolean {
+  const own = words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
+  return own.some(isClientName) && !own.some((word) => /^(-n|-A$|--namespace|--all-namespaces|config$)/.test(word));
+}
 
 /** Returns the line in which this command has the namespace, also if ssh gets it as one argument. */
 function correctCommand(command: SimpleCommand, namespace: string): string {

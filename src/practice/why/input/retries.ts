@@ -81,10 +81,11 @@ export const isClientName = (word: string): boolean => /^(kubectl|k|helm)$/.test
 /** Returns the line in which this command of kubectl or helm has the namespace. */
 export function setNamespace({ words, values, replace }: SimpleCommand, namespace: string): string {
   const start = values.findIndex(isClientName) + 1;
+  const end = values.includes('--', start) ? values.indexOf('--', start) : values.length;
   const args = words
-    .slice(start)
+    .slice(start, end)
     .filter((word, i, all) => !/^(-n|--namespace(=|$))/.test(word) && !/^(-n|--namespace)$/.test(all[i - 1] ?? ''));
-  return replace([...words.slice(0, start), '-n', namespace, ...args]);
+  return replace([...words.slice(0, start), '-n', namespace, ...args, ...words.slice(end)]);
 }
 
 export function retryInReleaseNamespace(

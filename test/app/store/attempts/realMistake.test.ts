@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readLab } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { formatPhrases } from '#practice/diagnosis/phrases.ts';
+import { addNamespace } from '#practice/diagnosis/search/namespaces.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { listResultHints } from '#practice/session/hints/result.ts';
 import { formatWholeHint } from '../../../practice/session/hints/format.ts';
@@ -322,6 +323,14 @@ describe('a missing -n', () => {
     );
 
     expect(store.readProgress().attempts[0]?.slips).toMatchObject([{ command: unscoped(createAccount) }]);
+  });
+
+  it('is found beside a -n of the command that kubectl runs in a Pod', async () => {
+    const read = 'kubectl exec deployment/web -n shop -- echo -n 3 > answer.txt';
+    const item: Item = ['Let `web` in `shop` print the price to `answer.txt`.', read, hasAnswer('3')];
+
+    expect(addNamespace(unscoped(read), 'shop')).toBe('kubectl -n shop exec deployment/web -- echo -n 3 > answer.txt');
+    expect((await submitIn(item, unscoped(read))).slips).toEqual(['namespace 100']);
   });
 
   it('is a slip in a task that hides its fault', async () => {
