@@ -106,11 +106,11 @@ function solveConfigFile(spec: ConfigFileSpec, edit: string): Pick<Subtask, 'ins
 function describeEdit(spec: ConfigFileSpec): string {
   const { configMap, immutable } = spec;
   const changes = listChanges(spec);
+  const recreate = `${code(configMap)} to a file, and recreate it with \`kubectl replace --force -f\`. Then scale the Deployment to 0, and back when its Pods are gone.`;
   return paragraph(
     `Change ${changes.map(({ directive, value }) => `the line with ${code(directive)} to ${code(`${directive} ${value};`)}`).join(', and ')}.`,
-    immutable === 'already'
-      ? `Save ${code(configMap)} to a file, and recreate it with \`kubectl replace --force -f\`. Then scale the Deployment to 0, and back when its Pods are gone.`
-      : 'Then run `kubectl rollout restart`.',
+    immutable === 'already' ? `Save ${recreate}` : 'Then run `kubectl rollout restart`.',
+    immutable === 'afterward' && `If you have already made the ConfigMap immutable, instead save ${recreate}`,
   );
 }
 
