@@ -6,7 +6,7 @@ import type { ObjectTarget, ProgramRun } from '#lib/effects.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { findSimpleCommands, type SimpleCommand } from '#linux/shell/syntaxTree.ts';
 import { statesValue } from '../../labs/stated.ts';
-import { isClientName, setNamespace } from '../../why/input/retries.ts';
+import { isClientName, locateClientArguments, setNamespace } from '../../why/input/retries.ts';
 import { hasError, isAttempt, listWrites } from '../blame/attempts.ts';
 import type { BlameContext } from '../blame/index.ts';
 import { toPlace } from '../blame/writers.ts';
@@ -37,10 +37,11 @@ export function listWantedNamespaces({ task: { lab }, work }: BlameContext): str
   return [...names].filter((name) => name !== 'default' && statesValue(lab, name));
 }
 
-/** In `kubectl config`, a namespace is a value to store. The words after `--` belong to another program. */
 function lacksNamespace(words: readonly string[]): boolean {
-  const own = words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
-  return own.some(isClientName) && !own.some((word) => /^(-n|-A$|--namespace|--all-namespaces|config$)/.test(word));
+  const args = words.slice(...locateClientArguments(words));
+  // In `kubectl config`, a namespace is a value to store.
+  if (!words.some(isClientName) || args.find((word) => !word.startsWith('-')) === 'config') return false;
+  return !args.some((word) => /^(-n|-A$|--namespace|--all-namespaces)/.test(word));
 }
 
 /** Returns the line in which this command has the namespace, also if ssh gets it as one argument. */

@@ -1,7 +1,7 @@
 // Describes an answer file by the lines that its checks reject.
 import { spendWork } from '#lib/sim/index.ts';
 import { catchApiErrors } from '../../labs/checks/apiErrors.ts';
-import { normalizeLines } from '../../labs/checks/file.ts';
+import { normalizeLines, repeatsKey } from '../../labs/checks/file.ts';
 import { getCheckKind } from '../../labs/checks/index.ts';
 import { createLabWorld } from '../../runner/world.ts';
 import { isCredentialLine } from '../compare/credentials.ts';
@@ -89,7 +89,11 @@ export function narrowAnswer({ task, state }: GradedState, difference: Differenc
       : difference;
   }
 
-  const passes = (changes: readonly Hunk[]): boolean => accepts(applyLines(mine.text, changes));
+  const passes = (changes: readonly Hunk[]): boolean => {
+    const text = applyLines(mine.text, changes);
+    // A line that a later one only overrides is still wrong.
+    return accepts(text) && (!repeatsKey(text) || repeatsKey(mine.text));
+  };
   const adopted = adoptSpelling(lines, reference.text, accepts);
   if (subtract(lines, normalizeLines(adopted)).length === 0)
     return { ...difference, reference: { ...reference, text: adopted } };

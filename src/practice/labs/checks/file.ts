@@ -36,6 +36,10 @@ export const normalizeLines = (text: string): string[] =>
 
 const parseYamlIfValid = (text: string): Json => tryOr(() => parseYaml(text), undefined);
 
+/** Whether a YAML document has two values for one key. One parser keeps the last value, and the other the first. */
+export const repeatsKey = (document: string): boolean =>
+  tryOr(() => !deepEqual(parseYamlStrictly(document), parseYamlPatch(document)), false);
+
 /** Throws at the first document that is invalid, ambiguous, or not an API object. */
 const parseManifests = (text: string): Json[] =>
   splitYamlDocuments(text).flatMap((document) => {
@@ -46,9 +50,7 @@ const parseManifests = (text: string): Json[] =>
       throw new Error(`the document that starts with "${shortenText(line, 60)}" has no kind`);
     }
 
-    // One parser keeps the last value of a repeated key, and the other the first.
-    if (!deepEqual(parseYamlStrictly(document), parseYamlPatch(document)))
-      throw new Error(`a ${object.kind} has two values for one key`);
+    if (repeatsKey(document)) throw new Error(`a ${object.kind} has two values for one key`);
     return [object];
   });
 

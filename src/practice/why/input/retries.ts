@@ -78,10 +78,15 @@ export function retryAsRoot(
 
 export const isClientName = (word: string): boolean => /^(kubectl|k|helm)$/.test(word);
 
+/** Returns the range of the arguments of kubectl or helm. The words around it belong to other programs, such as sudo. */
+export function locateClientArguments(words: readonly string[]): [start: number, end: number] {
+  const start = words.findIndex(isClientName) + 1;
+  return [start, words.includes('--', start) ? words.indexOf('--', start) : words.length];
+}
+
 /** Returns the line in which this command of kubectl or helm has the namespace. */
 export function setNamespace({ words, values, replace }: SimpleCommand, namespace: string): string {
-  const start = values.findIndex(isClientName) + 1;
-  const end = values.includes('--', start) ? values.indexOf('--', start) : values.length;
+  const [start, end] = locateClientArguments(values);
   const args = words
     .slice(start, end)
     .filter((word, i, all) => !/^(-n|--namespace(=|$))/.test(word) && !/^(-n|--namespace)$/.test(all[i - 1] ?? ''));

@@ -333,6 +333,23 @@ describe('a missing -n', () => {
     expect((await submitIn(item, unscoped(read))).slips).toEqual(['namespace 100']);
   });
 
+  it('is found beside a -n of sudo, and an object named config', async () => {
+    const create = 'kubectl create serviceaccount config -n shop';
+    const item: Item = [
+      'Create the ServiceAccount `config` in `shop`.',
+      create,
+      hasObject('serviceaccounts', 'config'),
+    ];
+    const lines = ['sudo -n kubectl get pods', unscoped(create), 'kubectl config view'];
+
+    expect(lines.map((line) => addNamespace(line, 'shop'))).toEqual([
+      'sudo -n kubectl -n shop get pods',
+      'kubectl -n shop create serviceaccount config',
+      'kubectl config view',
+    ]);
+    expect((await submitIn(item, unscoped(create))).slips).toEqual(['namespace 100']);
+  });
+
   it('is a slip in a task that hides its fault', async () => {
     const patch = `kubectl patch configmap prices -n shop -p '{"data":{"apple":"4"}}'`;
     const item: Item = [
@@ -626,5 +643,18 @@ it.each([
 
   expect((await submit(defineLab([stated]), definition, manifest, line)).text).toMatch(
     / Look at offers\.yaml, line 5\.$/,
+  );
+});
+
+it('names a wrong value of a YAML file that a repeated key would override', async () => {
+  const write = (size: string, color: string): string =>
+    `printf 'name: box\\nsize: ${size}\\ncolor: ${color}\\n' > box.yaml`;
+  const that = 'value.size == "large" && value.color == "red"';
+  const check = { kind: 'file', path: 'box.yaml', as: 'yaml', conditions: [{ that, expect: 'the values' }] };
+  const item: Item = ['Describe the greatest and brightest box in `box.yaml`.', write('large', 'red'), check];
+  const { text } = await submit(defineLab([item]), write('small', 'blue'));
+
+  expect(text).toBe(
+    `\`box.yaml\` has lines such as \`size: small\`, which fails item 1. This comes from your \`${write('small', 'blue')}\` at 0:00.`,
   );
 });
