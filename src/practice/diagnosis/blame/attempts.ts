@@ -174,7 +174,7 @@ export class Attempts {
     const wanted = listWrites(command).flatMap(({ targets }) => targets);
     const [own] = listWrites(step).filter(({ options, status }) => status !== 0 && options.includes('filename'));
     const files = step.effects?.filesRead ?? [];
-    if (!own || wanted.length === 0) return false;
+    if (!own) return false;
 
     const { state } = this.work;
     const texts = [

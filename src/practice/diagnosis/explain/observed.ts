@@ -195,7 +195,7 @@ export function explainIrreversible(
   // A failed attempt at the task may be why the user took the harmful step.
   const earlier = attempts
     .listRelevantFailures(true)
-    .filter((each) => !step || work.steps.indexOf(each) < work.steps.indexOf(step))
+    .filter((each) => step !== undefined && work.steps.indexOf(each) < work.steps.indexOf(step))
     .filter((each) => comparison.reference.steps.some((command) => isAttemptAt(context, each, command)))
     .slice(0, 1);
   return {

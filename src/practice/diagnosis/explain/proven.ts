@@ -295,7 +295,7 @@ function chooseLead(verifier: Verifier, context: BlameContext, repair: Repair): 
     untouched();
   const isSilent = nearest.kind === 'ineffective' && describeOrigin(verifier, nearest, first?.edit).length === 0;
   const linked = isSilent ? untouched() : unparsed ? nearest : traceEarlierFailure(context, nearest, first?.edit);
-  if (linked.kind !== 'failed' || !first || (linked === first.origin && !unparsed))
+  if (linked.kind !== 'failed' || !first || linked === first.origin)
     return { traced: all, linked, isFailureAlone: false };
 
   const own = all.filter(({ edit }) => wouldWrite(context, linked.step, edit));
@@ -303,20 +303,20 @@ function chooseLead(verifier: Verifier, context: BlameContext, repair: Repair): 
   return { traced, linked, isFailureAlone: unparsed !== undefined || own.length === 0 };
 }
 
-/** A later failure that is not linked to the repair is worth knowing, but it is not called the mistake. */
-function traceLaterFailure(context: BlameContext, { commands }: Repair, { traced, linked }: Lead): Origin | undefined {
+/** A failure that is not linked to the repair is worth knowing, but it is not called the mistake. */
+function traceRelatedFailure(
+  context: BlameContext,
+  { commands }: Repair,
+  { traced, linked }: Lead,
+): Origin | undefined {
   if (!['untouched', 'ineffective'].includes(linked.kind)) return undefined;
 
   const { work, attempts } = context;
   const [first] = traced;
-  const later = linked.step ? work.steps.slice(work.steps.indexOf(linked.step) + 1) : work.steps;
   const isRelated = (step: WorkStep): boolean =>
     first ? wouldWrite(context, step, first.edit) : commands.some((command) => isAttemptAt(context, step, command));
 
-  return traceAttempts(
-    work,
-    attempts.listRelevantFailures().filter((step) => later.includes(step) && isRelated(step)),
-  );
+  return traceAttempts(work, attempts.listRelevantFailures().filter(isRelated));
 }
 
 export function explainRepair(verifier: Verifier, context: BlameContext, repair: Repair): Statement {
@@ -324,7 +324,7 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   const { traced, linked, isFailureAlone } = lead;
   const [first] = traced;
   const isWrong = isMistake(linked);
-  const origin = traceLaterFailure(context, repair, lead) ?? linked;
+  const origin = traceRelatedFailure(context, repair, lead) ?? linked;
   const lacksOnlyAnswers =
     !isWrong &&
     repair.commands.length === 0 &&

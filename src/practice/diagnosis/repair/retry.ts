@@ -10,7 +10,6 @@ import { forkCluster, recordReference, type ScriptRun } from '../scripts.ts';
 import { findCommands } from '../search/commands.ts';
 import { compareWith } from '../search/comparison.ts';
 import { RepairSearch } from '../search/index.ts';
-import { findIrreversibleCheck } from '../search/irreversible.ts';
 import { nameStep } from '../text/origins.ts';
 import { listFailures } from '../trial.ts';
 import type { DiagnosedTask, RepairStep, Work, WorkStep } from '../types.ts';
@@ -36,7 +35,6 @@ export function leadsToSolution(
   const { state } = work;
   const results = listFailures(task, forkCluster(state));
   if (results.length === 0) return true;
-  if (findIrreversibleCheck(task, state, results)) return false;
 
   const comparison = compareWith(task, state, results, solution);
   const context = { task, work, comparison, attempts: new Attempts(task, work, solution) };

@@ -41,11 +41,11 @@ export function formatValue(value: unknown): string {
 
 const quoteValue = (value: unknown): string => asCode(formatValue(value), maxValueLength);
 
-/** A long entry that does not belong in its list has no part that differs, so it is only named. */
+/** A long entry is only named, if it has a name. */
 function quoteEntry(mine: unknown, reference: unknown): string {
   const text = formatValue(mine);
   const name = valueAt(mine, ['name']);
-  const isOnlyNamed = reference === undefined && text.length > maxValueLength && typeof name === 'string';
+  const isOnlyNamed = text.length > maxValueLength && typeof name === 'string';
   return isOnlyNamed ? asCode(`{name: ${name}, ...}`) : quoteDifference(text, [formatValue(reference)]);
 }
 

@@ -87,6 +87,12 @@ const kernel: Item = [
   hasOutput('node01', 'sysctl vm.swappiness', '= 7'),
 ];
 
+const persistent: Item = [
+  'On `node01`, set `vm.swappiness` to `7` for the next boot.',
+  "echo vm.swappiness=7 | ssh node01 'sudo tee /etc/sysctl.d/90-swap.conf'",
+  hasOutput('node01', 'cat /etc/sysctl.d/*', 'vm.swappiness=7'),
+];
+
 const addRepository = 'helm repo add lab http://charts.lab:8080';
 const install = 'helm install keeper lab/keeper --version 0.6.2 -n shop --set replicaCount=2';
 const chart: Item = [
@@ -161,6 +167,8 @@ describe('a missing -n', () => {
     ['a command that would have undone an earlier one', replicas, [scale(0), unscoped(scale(3))]],
     ['a command with a variable', replicas, [`count=$(${readPrice})`, scale(2), unscoped(scale('$count'))]],
     ['the command that sets a variable', replicas, [`count=$(${unscoped(readPrice)})`, scale('0$count')]],
+    ['a command after an unrelated variable', replicas, ['do=--dry-run=client', scale(0), unscoped(scale(3))]],
+    ['a command on another host, without quotes', replicas, [scale(0), `ssh controlplane ${unscoped(scale(3))}`]],
     ['a command on another host', replicas, [scale(0), `ssh controlplane '${unscoped(scale(3))}'`]],
     ['the export of a manifest', doubled, exportToFile.map(unscoped)],
     ['a query of Events', events, [unscoped(events[1])]],
@@ -207,12 +215,13 @@ describe('a missing -n', () => {
       hasAnswer('0'),
     ];
     const read = "kubectl get deployment web -n shop -o jsonpath='{.spec.replicas}' > answer.txt";
-    const { slips, text } = await submitIn(item, unscoped(scale(0)), read, scale(2));
+    const { slips, text, readHint } = await submitIn(item, unscoped(scale(0)), read, scale(2));
 
     expect([slips, text]).toEqual([
       ['namespace 100'],
       'Your `kubectl scale deployment web --replicas=0` at 0:00 has no `-n shop`, so it ran in another namespace.',
     ]);
+    expect(readHint()).toMatchSnapshot();
   });
 
   it.each([
@@ -248,6 +257,50 @@ describe('a missing -n', () => {
     user.session.reviews.addDiagnosis(user.session.submit());
 
     expect(user.store.readProgress().attempts[0]?.slips).toMatchObject([{ kind: 'namespace', points: 100 }]);
+  });
+
+  it('is corrected without an editor that the user has opened since', async () => {
+    const user = new AttemptFixture([defineLab([replicas], { prepare: [...offers.prepare, createWeb] })]);
+    user.terminal.install('vi', 'echo 3 > "$1"');
+    user.session.startTest(offers.id);
+    await user.type(scale(0), unscoped(scale(3)), 'vi notes.txt');
+    user.session.reviews.addDiagnosis(user.session.submit());
+
+    expect(formatWholeHint(user.session.hint(words))).toBe(
+      '```\nkubectl -n shop scale deployment web --replicas=3\n```',
+    );
+  });
+
+  it('is a slip in a deletion, although the user has changed the object since', async () => {
+    const remove = 'kubectl delete configmap prices -n shop';
+    const item: Item = [
+      'Delete `prices` in `shop`.',
+      remove,
+      hasOutput('base', 'kubectl get cm -n shop -o name | grep -c prices', '0'),
+    ];
+    const { text, slips } = await submitIn(
+      item,
+      unscoped(remove),
+      `kubectl patch cm prices -n shop -p '{"data":{"pear":"1"}}'`,
+    );
+
+    expect({ text, slips }).toMatchSnapshot();
+  });
+
+  it('is not the mistake if the command would pass by running again', async () => {
+    const list = 'kubectl get serviceaccounts -n shop -o name';
+    const item: Item = [
+      'Write the accounts of `shop` to `answer.txt`.',
+      `${list} > answer.txt`,
+      hasAnswer('serviceaccount/default'),
+    ];
+    const { text, slips } = await submitIn(
+      item,
+      `${unscoped(list)} | grep -f pattern > answer.txt`,
+      'echo default > pattern',
+    );
+
+    expect({ text, slips }).toMatchSnapshot();
   });
 
   it('is not the mistake if the user has set another value in an editor since', async () => {
@@ -406,6 +459,7 @@ describe('a failed command', () => {
   it.each([
     ['a manifest of another kind', '{apiVersion: v1, kind: Secret, metadata: {name: token}, dtaa: {}}', false],
     ['a text without a kind', 'remember the milk', false],
+    ['a broken manifest of that kind', 'kind: ServiceAccount\n metadata: [', true],
     ['a manifest without its kind', '{apiVersion: v1, metadata: {name: till}}', true],
   ])('is compared with the manifest of the solution: %s', async (_, text, isNamed) => {
     const write = `echo '{apiVersion: v1, kind: ServiceAccount, metadata: {name: till}}' > till.yaml`;
@@ -421,15 +475,48 @@ describe('a failed command', () => {
     ['/etc/sysctl.d/mine.conf', true],
     ['/etc/motd', false],
   ])('is named for a drop-in only if it was refused such a file: %s', async (path, isNamed) => {
-    const persistent: Item = [
-      'On `node01`, set `vm.swappiness` to `7` for the next boot.',
-      "echo vm.swappiness=7 | ssh node01 'sudo tee /etc/sysctl.d/90-swap.conf'",
-      hasOutput('node01', 'cat /etc/sysctl.d/*', 'vm.swappiness=7'),
-    ];
     const lines = [createOffers, 'ssh node01', `echo vm.swappiness=7 > ${path}`, 'exit'];
     const { text } = await submit(defineLab([stated, persistent]), ...lines);
 
     expect(text.includes(`> ${path}`), text).toBe(isNamed);
+  });
+
+  it('is named if it was refused a drop-in, however unlike the solution it is', async () => {
+    const lines = [createOffers, 'ssh node01', 'tee /etc/sysctl.d/mine.conf < /etc/hostname', 'exit'];
+
+    expect((await submit(defineLab([stated, persistent]), ...lines)).text).toMatchSnapshot();
+  });
+
+  it.each<[string, Item, string]>([
+    [
+      'has a manifest that cannot be parsed',
+      [account[0], createAccount, hasObject('serviceaccounts', 'till', 'false')],
+      "printf 'kind: ServiceAccount\\n metadata: [' > till.yaml; kubectl apply -n shop -f till.yaml",
+    ],
+    ['has emptied the answer', [price[0], price[1], hasAnswer('none')], 'cat prices.txt > answer.txt'],
+  ])('is named without a repair if it %s', async (_, item, line) => {
+    expect((await submit(defineLab([item]), line)).text).toMatchSnapshot();
+  });
+
+  it.each([
+    ['like the solution', `kubectl patch configmap prices -n shop -p '{"data":{"apple":4}}'`],
+    ['at the same object', `kubectl get configmap prices -n shop -o yaml | sed 's/"3"/4/' | kubectl replace -f -`],
+  ])('is named before the harm that it has led to, if it is an attempt %s', async (_, line) => {
+    const patch = `kubectl patch configmap prices -n shop -p '{"data":{"apple":"4"}}'`;
+    const item: Item = [
+      'Set `apple` to `4` in `prices`.',
+      patch,
+      hasObject('configmaps', 'prices', 'object.data.apple == "4"'),
+    ];
+    const keep: Item = [
+      'Keep `till`.',
+      '',
+      { kind: 'unchanged', resource: 'serviceaccounts', namespace: 'shop', name: 'till' },
+    ];
+    const lab = defineLab([item, keep], { prepare: [...offers.prepare, createAccount] });
+    const { text } = await submit(lab, line, 'kubectl delete serviceaccount till -n shop');
+
+    expect(text).toMatchSnapshot();
   });
 
   it('is named together with what it would have written', async () => {
