@@ -47,7 +47,6 @@ const labSteps: readonly Step[] = [
   [keys.f6, /:~\$ *\n.*Menu *$/s, 0],
   [keys.f2, /Check ─.*● .*Menu *$/s, 5],
   [keys.f3, ruleHint, 5],
-  [keys.f3, /2\/3.*Menu *$/s, 0],
   [keys.f3, /Hint: the repair ─.*Menu *$/s, 5],
   ...typeCommand('k -n arcade set selector svc hatter-svc shop=hatter', 'selector updated', 0),
   ['', /✓ Solved[^.].*Enter +Result.*Menu *$/s, 4],
