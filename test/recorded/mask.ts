@@ -12,7 +12,7 @@ const commonValues: Replacement[] = [
   [/(?<=[a-z]-|\bmodifiedAt=)1\d{9}\b/g, '<seconds>'],
   [/\brelease: +\d+ bytes/g, 'release: <n> bytes'],
   [/^[IWEF]\d{4} \d\d:\d\d:\d\d\.\d+ +\d+ \S+\] /gm, '<log> '],
-  [/\/tmp\/(?:session|compare)-\w+(?:\/work)?/g, '<home>'],
+  [/\/tmp\/(?:session|compare|shipped)-\w+(?:\/work)?/g, '<home>'],
   [/\b0x[0-9a-f]{8,}\b/g, '<pointer>'],
   [/\bResource Version:( +)\d+/g, 'Resource Version:$1<rv>'],
   [/\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/g, '<uid>'],
