@@ -37,7 +37,7 @@ import { createWhyContext } from '../why/context.ts';
 import { changeHost, openEditor, quotePath, runOnHost } from './hostSteps.ts';
 import { editObject, recreateObject, restartPods, sendManifest } from './objectSteps.ts';
 import { editManifest, findOwnManifest } from './ownManifest.ts';
-import { draftCommands } from './solutionSteps.ts';
+import { addMissingEdits, draftCommands } from './solutionSteps.ts';
 import { formatVerb } from './verbs.ts';
 
 /**
@@ -200,7 +200,7 @@ export class RepairDraft {
   }
 
   private change(first: Difference, edits: readonly Difference[]): Draft {
-    const { work, script } = this.context;
+    const { task, work, script } = this.context;
     const writers = script ? edits.flatMap((edit) => listScriptWriters(script, edit)) : [];
 
     // A check reads only some lines of a rendered chart, so an edit would leave the others wrong.
@@ -216,8 +216,8 @@ export class RepairDraft {
     // An editor would show every line of a long file as a diff.
     if (first.type === 'file' && writers.length > 0 && (first.mine?.text.length ?? 0) > maxComparedLength)
       return this.borrow(writers, true);
-    if (writers.length > 0 && (first.type === 'object' ? this.style !== 'literal' : this.style === 'natural'))
-      return this.borrow(writers);
+    if (script && writers.length > 0 && (first.type === 'object' ? this.style !== 'literal' : this.style === 'natural'))
+      return this.borrow(first.host ? writers : addMissingEdits(task, script, work.state, writers));
     if (first.type === 'object' && first.reference) return sendManifest(first.reference, 'apply');
 
     const restored = first.type === 'file' ? this.restoreFile(first) : [];

@@ -1,10 +1,13 @@
 // Drafts commands of a solution as the user would type them in the present state, with an editor instead of `sed`.
 
+import type { ClusterState } from '#cluster/index.ts';
 import { deriveWalkthrough } from '../../walkthrough/derive.ts';
 import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import type { WalkthroughAction } from '../../walkthrough/types.ts';
+import { toPlace } from '../blame/writers.ts';
+import { findFile } from '../files.ts';
 import { forkCluster, type ScriptRun, type ScriptStep } from '../scripts.ts';
-import { addPreparation } from '../search/preparation.ts';
+import { addPreparation, listActions, prepares } from '../search/preparation.ts';
 import type { DiagnosedTask, RepairStep } from '../types.ts';
 import { type Draft, waitFor } from '../typing.ts';
 
@@ -13,6 +16,21 @@ function addSource({ steps }: ScriptRun, chosen: readonly ScriptStep[]): readonl
   const first = chosen.find(({ line }) => /^\w+=/.test(line) && isReadOnly(line));
   const source = first && steps.slice(0, steps.indexOf(first)).findLast((step) => !step.loadBefore());
   return source && /\b(echo|printf) /.test(chosen.at(-1)?.line ?? '') ? [source, ...chosen] : chosen;
+}
+
+/** Adds the earlier commands that edit a given manifest, because an object keeps what the unedited file has created. */
+export function addMissingEdits(
+  task: DiagnosedTask,
+  script: ScriptRun,
+  state: ClusterState,
+  chosen: readonly ScriptStep[],
+): ScriptStep[] {
+  const isMissing = ({ effects, after }: ScriptStep): boolean =>
+    (effects?.filesWritten ?? [])
+      .map((file) => toPlace(state, file))
+      .some((place) => findFile(state, place)?.text !== findFile(after, place)?.text);
+  const earlier = listActions(task, script).filter((step) => chosen.every(({ at }) => step.at < at));
+  return [...earlier.filter((step) => prepares(step, chosen) && isMissing(step)), ...chosen];
 }
 
 /** Converting a line runs it, which most lines do not need. */

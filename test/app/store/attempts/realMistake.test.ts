@@ -557,6 +557,23 @@ describe('a failed command', () => {
     expect(readHints()).toMatchSnapshot();
   });
 
+  it('is corrected together with a failed edit of the file that it reads', async () => {
+    const draft = `${createOffers.replace('large', 'small')} --dry-run=client -o yaml | sudo tee /opt/offers.yaml`;
+    const edit = 'ssh controlplane sudo sed -i s/small/large/ /opt/offers.yaml';
+    const create = 'ssh controlplane kubectl create -f /opt/offers.yaml';
+    const exists: Item = [
+      'Create `offers` from `/opt/offers.yaml`.',
+      `${edit}\n${create}`,
+      hasObject('configmaps', 'offers'),
+    ];
+    const lab = defineLab([exists, ['Let its `size` be `large`.', '', isLarge]], {
+      prepare: [...offers.prepare, `ssh controlplane '${draft}'`],
+    });
+    const { readHints } = await submit(lab, edit.replace('offers', 'ofefrs'), create.replace('opt', 'otp'));
+
+    expect(readHints()).toMatchSnapshot();
+  });
+
   it('has its place as the way, in a task without written hints', async () => {
     const { readHints } = await submit(defineLab([chart], { hints: [] }), install.replace('lab/', ''));
 
