@@ -37,7 +37,7 @@ import { createWhyContext } from '../why/context.ts';
 import { changeHost, openEditor, quotePath, runOnHost } from './hostSteps.ts';
 import { editObject, recreateObject, restartPods, sendManifest } from './objectSteps.ts';
 import { editManifest, findOwnManifest } from './ownManifest.ts';
-import { addMissingEdits, draftCommands } from './solutionSteps.ts';
+import { draftCommands, draftManifestEdits } from './solutionSteps.ts';
 import { formatVerb } from './verbs.ts';
 
 /**
@@ -217,7 +217,7 @@ export class RepairDraft {
     if (first.type === 'file' && writers.length > 0 && (first.mine?.text.length ?? 0) > maxComparedLength)
       return this.borrow(writers, true);
     if (script && writers.length > 0 && (first.type === 'object' ? this.style !== 'literal' : this.style === 'natural'))
-      return this.borrow(first.host ? writers : addMissingEdits(task, script, work.state, writers));
+      return [...(first.host ? [] : draftManifestEdits(task, script, work.state, writers)), ...this.borrow(writers)];
     if (first.type === 'object' && first.reference) return sendManifest(first.reference, 'apply');
 
     const restored = first.type === 'file' ? this.restoreFile(first) : [];

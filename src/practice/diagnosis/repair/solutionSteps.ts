@@ -5,11 +5,13 @@ import { deriveWalkthrough } from '../../walkthrough/derive.ts';
 import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import type { WalkthroughAction } from '../../walkthrough/types.ts';
 import { toPlace } from '../blame/writers.ts';
+import { isSameSubject } from '../compare/difference.ts';
 import { findFile } from '../files.ts';
 import { forkCluster, type ScriptRun, type ScriptStep } from '../scripts.ts';
 import { addPreparation, listActions, prepares } from '../search/preparation.ts';
 import type { DiagnosedTask, RepairStep } from '../types.ts';
 import { type Draft, waitFor } from '../typing.ts';
+import { openEditor } from './hostSteps.ts';
 
 /** A value that is copied from an output needs the command that prints it. */
 function addSource({ steps }: ScriptRun, chosen: readonly ScriptStep[]): readonly ScriptStep[] {
@@ -18,19 +20,26 @@ function addSource({ steps }: ScriptRun, chosen: readonly ScriptStep[]): readonl
   return source && /\b(echo|printf) /.test(chosen.at(-1)?.line ?? '') ? [source, ...chosen] : chosen;
 }
 
-/** Adds the earlier commands that edit a given manifest, because an object keeps what the unedited file has created. */
-export function addMissingEdits(
+/**
+ * Corrects the given manifests that the solution edits before these commands apply them. The user's own edit may have
+ * failed or be wrong, and correcting the file later would not correct its objects.
+ */
+export function draftManifestEdits(
   task: DiagnosedTask,
   script: ScriptRun,
   state: ClusterState,
   chosen: readonly ScriptStep[],
-): ScriptStep[] {
-  const isMissing = ({ effects, after }: ScriptStep): boolean =>
-    (effects?.filesWritten ?? [])
-      .map((file) => toPlace(state, file))
-      .some((place) => findFile(state, place)?.text !== findFile(after, place)?.text);
-  const earlier = listActions(task, script).filter((step) => chosen.every(({ at }) => step.at < at));
-  return [...earlier.filter((step) => prepares(step, chosen) && isMissing(step)), ...chosen];
+): Draft {
+  const places = listActions(task, script)
+    .filter((step) => chosen.every(({ at }) => step.at < at) && prepares(step, chosen))
+    .flatMap(({ effects }) => effects?.filesWritten ?? [])
+    .map((file) => toPlace(state, file));
+  return places
+    .filter((place, i) => places.findIndex((other) => isSameSubject(place, other)) === i)
+    .flatMap((place) => {
+      const [own, wanted] = [state, chosen[0]?.loadBefore()].map((each) => each && findFile(each, place)?.text);
+      return own && wanted && own !== wanted ? [openEditor(state, place, () => wanted)] : [];
+    });
 }
 
 /** Converting a line runs it, which most lines do not need. */
