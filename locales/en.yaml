@@ -787,8 +787,6 @@ sideEffects:
     dns: 'the cluster DNS fails for Pods in a new namespace'
     defaultClass: 'the cluster no longer has a default StorageClass'
     deleted: '{objectKind} {name} in namespace {scope} no longer exists'
-    access: '{subject} now has the ClusterRole {role} in all namespaces'
-    safeguard: 'a safeguard is off. Expected: {subject}. Found: {found}'
 
 walkthrough:
   start: The steps begin at the starting state of the task.

@@ -727,8 +727,6 @@ sideEffects:
     dns: '새 네임스페이스의 파드에서 클러스터 DNS 조회가 실패합니다'
     defaultClass: '클러스터에 기본 StorageClass가 더 이상 없습니다'
     deleted: '{scope} 네임스페이스에 {objectKind} {name} 오브젝트가 더 이상 없습니다'
-    access: '{subject}에 모든 네임스페이스의 ClusterRole {role} 권한이 부여되었습니다'
-    safeguard: '보호 설정이 꺼져 있습니다. 기대: {subject}. 실제: {found}'
 
 walkthrough:
   start: 풀이는 문제의 초기 상태에서 시작합니다.

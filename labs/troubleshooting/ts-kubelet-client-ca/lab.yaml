@@ -88,9 +88,9 @@ checks:
     items: [2]
     host: __NODE__
     conditions:
-      - that: 'host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?x509.?clientCAFile.orValue("") in host.files && host.files[host.files["/var/lib/kubelet/config.yaml"].yaml.authentication.x509.clientCAFile].certificates.exists(c, c.isCA && c.subject.CN == "kubernetes")'
+      - that: 'host.kubelet.?authentication.?x509.?clientCAFile.orValue("") in host.files && host.files[host.kubelet.authentication.x509.clientCAFile].certificates.exists(c, c.isCA && c.subject.CN == "kubernetes")'
         expect: the kubelet verifies client certificates with the cluster CA
-        found: '[host.files[?"/var/lib/kubelet/config.yaml"].?yaml.?authentication.?x509.?clientCAFile.orValue("")].map(f, f == "" ? "no client CA file is configured" : f + (f in host.files ? " does not contain the cluster CA" : " does not exist"))'
+        found: '[host.kubelet.?authentication.?x509.?clientCAFile.orValue("")].map(f, f == "" ? "no client CA file is configured" : f + (f in host.files ? " does not contain the cluster CA" : " does not exist"))'
   - id: not-copied
     kind: host
     title: No certificate file was copied
@@ -102,7 +102,7 @@ checks:
       file: readlink -f /etc/kubernetes/pki/__TYPO__
     conditions:
       - that: >-
-          host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?x509.?clientCAFile.orValue("") != "/etc/kubernetes/pki/__TYPO__" ||
+          host.kubelet.?authentication.?x509.?clientCAFile.orValue("") != "/etc/kubernetes/pki/__TYPO__" ||
           host.files[?"/etc/kubernetes/pki/__TYPO__"].?certificates.orValue([]) == [] || file.stdout.trim() == "/etc/kubernetes/pki/ca.crt"
         expect: the CA file that kubeadm maintains
         found: '"a copy at /etc/kubernetes/pki/__TYPO__"'
@@ -115,11 +115,11 @@ checks:
     host: __NODE__
     kept: true
     conditions:
-      - that: host.processes.?kubelet.?flags[?"anonymous-auth"].orValue(string(host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?anonymous.?enabled.orValue(false))) == "false"
+      - that: host.kubelet.?authentication.?anonymous.?enabled.orValue(false) == false
         expect: anonymous authentication disabled
         found: '"anonymous authentication is enabled"'
 exemptions:
-  - {proof: findings, scripts: [anonymous-flag.sh, section-removed.sh], reason: Naming the setting would give away the cause.}
+  - {proof: findings, scripts: [section-removed.sh], reason: Naming the setting would give away the cause.}
 explanation: |
   For `logs`, `exec` and `port-forward`, the API server connects to the kubelet, which verifies its certificate
   against `clientCAFile`. If you remove the `x509` section, the node becomes `Ready`, but those commands fail with

@@ -111,14 +111,14 @@ checks:
     host: __NODE__
     kept: true
     conditions:
-      - that: host.processes.?kubelet.?flags[?"anonymous-auth"].orValue(string(host.files["/var/lib/kubelet/config.yaml"].yaml.?authentication.?anonymous.?enabled.orValue(false))) == "false"
+      - that: host.kubelet.?authentication.?anonymous.?enabled.orValue(false) == false
         expect: anonymous authentication is disabled
         main: true
         found: '"it is enabled"'
-      - that: host.processes.?kubelet.?flags[?"authorization-mode"].orValue(host.files["/var/lib/kubelet/config.yaml"].yaml.?authorization.?mode.orValue("Webhook")) == "Webhook"
+      - that: host.kubelet.?authorization.?mode.orValue("Webhook") == "Webhook"
         expect: the authorization mode Webhook
         main: true
-      - that: 'host.processes.?kubelet.?flags[?"read-only-port"].orValue(string(host.files["/var/lib/kubelet/config.yaml"].yaml.?readOnlyPort.orValue(0))) == "0"'
+      - that: host.kubelet.?readOnlyPort.orValue(0) == 0
         expect: no unauthenticated read-only port
         main: true
         found: '"the read-only port is enabled"'

@@ -77,7 +77,7 @@ checks:
     conditions:
       - that: &others >-
           !has(host.processes.kubelet) || host.processes.kubelet.flags["node-ip"] == "172.30.2.2" &&
-          host.processes.kubelet.flags[?"max-pods"].orValue(string(host.files["/var/lib/kubelet/config.yaml"].yaml.?maxPods.orValue(110))) == "__PODS__"
+          host.kubelet.?maxPods.orValue(110) == __PODS__
         expect: the kubelet running with node IP 172.30.2.2 and a maximum of __PODS__ Pods
         found: 'has(host.processes.kubelet) ? ["node-ip", "max-pods"].map(f, "--" + f + "=" + host.processes.kubelet.flags[?f].orValue("(not set)")).join(" ") : "the kubelet is not running"'
   - id: config-kept

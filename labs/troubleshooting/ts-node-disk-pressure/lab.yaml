@@ -86,13 +86,11 @@ checks:
     kept: true
     host: node01
     conditions:
-      - that: >-
-          host.files["/var/lib/kubelet/config.yaml"].yaml.?evictionHard.orValue(null) == null &&
-          !("eviction-hard" in host.processes.?kubelet.?flags.orValue({}))
+      - that: host.kubelet.?evictionHard.orValue(null) == null
         expect: the kubelet's default eviction thresholds
         main: true
         found: '"custom hard eviction thresholds are configured"'
-      - that: 'host.files["/var/lib/kubelet/config.yaml"].yaml.?evictionSoft.orValue(null) == null && !("eviction-soft" in host.processes.?kubelet.?flags.orValue({}))'
+      - that: host.kubelet.?evictionSoft.orValue(null) == null
         expect: no soft eviction thresholds
         main: true
         found: '"soft eviction thresholds are configured"'

@@ -106,6 +106,7 @@ checks:
     weight: 5
     host: controlplane
     path: /etc/kubernetes/manifests/kube-apiserver.yaml
+mayDisable: [webhooks]
 explanation: |
   With `failurePolicy: Fail`, an unreachable webhook rejects every matching request, including those of controllers.
   Mutating webhooks run first, so the error names the validating webhook only after the mutating one is fixed.

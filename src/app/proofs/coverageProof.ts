@@ -4,10 +4,10 @@ import { ensureScriptRun, type LabProofResult, type ProofOptions, scriptsOf } fr
 import { generateWidenedRuns } from './widening/index.ts';
 
 /**
- * An `unchanged` check only compares with the starting state. Every other kind has conditions or samples that its author
- * can get wrong, even if it protects something.
+ * These kinds only compare with the starting state. Every other kind has conditions or samples that its author can get
+ * wrong, even if it protects something.
  */
-const isPurelyProtective = ({ kind }: { kind: string }): boolean => kind === 'unchanged';
+const isPurelyProtective = ({ kind }: { kind: string }): boolean => kind === 'unchanged' || kind === 'safeguards';
 
 /** Yields the runs that must lose points, and creates each missing one only when it is reached. */
 function* generateIncorrectRuns(runs: ProofRuns, options: ProofOptions): Generator<ProofRun> {

@@ -22,7 +22,7 @@ export class ProofRun {
   grade(checks: LabChecks = this.lab.checks): LabScore & { failedChecks: LabChecks } {
     const files = givenFilesOf(this.lab);
     const score = scoreLab({ ...this.lab, checks }, this.cluster, this.before, (path) => files[path]);
-    for (const { id, findings } of score.results) this.findings.set(id, findings);
+    for (const { id } of checks) this.findings.set(id, score.results.find((each) => each.id === id)?.findings ?? []);
     return { ...score, failedChecks: checks.filter(({ id }) => this.hasFailed(id)) };
   }
 

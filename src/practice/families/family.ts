@@ -22,6 +22,10 @@ export interface TaskOutline {
   minutes: number;
   /** The choices that change the required commands or fields, in any order. Never names, values or the level. */
   shape: OptionalItems<string>;
+  /** Further choices of the shape, which the user must find. A retest varies them, and repeats the others. */
+  causes?: OptionalItems<string>;
+  /** The values of the answer that are not names, such as a chart and its version. A retest changes at least one. */
+  answer?: string;
 }
 
 /** Another correct solution, or a typical mistake. */
@@ -58,7 +62,8 @@ interface TaskSymptom extends SymptomHelp {
 type OptionalLabFields = 'profile' | 'namespace' | 'host' | 'hosts' | 'login' | 'hostFiles' | 'pages' | 'exemptions';
 
 /** The fields mean the same as in lab.yaml. Any text can use the placeholders for versions, such as `__K8S_MINOR__`. */
-export interface TaskContent extends Partial<Pick<Lab, OptionalLabFields | 'hidesFault' | 'files' | 'given'>> {
+export interface TaskContent
+  extends Partial<Pick<Lab, OptionalLabFields | 'hidesFault' | 'mayDisable' | 'files' | 'given'>> {
   task: TaskText;
   docs: OptionalItems<DocsLink>;
   /** A hint that names checks with `gradedBy` is skipped once their items pass. */

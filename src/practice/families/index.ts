@@ -1,4 +1,5 @@
 // Turns the ID of a generated task into an ordinary lab, and finds tasks that are new to the user.
+import { createSafeguardsCheck } from '../labs/checks/safeguards/spec.ts';
 import { withoutComments } from '../labs/difference.ts';
 import { maxIncidentSeed } from '../labs/incidents/id.ts';
 import type { Lab, LabOutline } from '../labs/lab.ts';
@@ -19,6 +20,8 @@ interface GeneratedOutline extends LabOutline {
   topic?: string;
   /** The same for two tasks that need the same commands and fields, and unique across families. */
   shape: string;
+  causes?: readonly string[];
+  answer?: string;
 }
 
 const setupFile = 'task-setup.yaml';
@@ -28,7 +31,8 @@ function drawTask(options: GeneratedOptions): { outline: GeneratedOutline; build
   const id = formatGeneratedId(options);
   const goal = findGoal(options);
   const { outline, build } = goal.drawTask(new TaskDraw(id), level);
-  const { title, skills, topic, minutes, shape } = outline;
+  const { title, skills, topic, minutes, shape, answer } = outline;
+  const causes = presentItems(outline.causes ?? []);
   return {
     outline: {
       id,
@@ -39,7 +43,9 @@ function drawTask(options: GeneratedOptions): { outline: GeneratedOutline; build
       difficulty: level,
       minutes,
       goal: goal.id,
-      shape: [family, goal.id, ...presentItems(shape).sort()].join('/'),
+      shape: [family, goal.id, ...[...presentItems(shape), ...causes].sort()].join('/'),
+      ...(causes.length > 0 && { causes }),
+      ...(answer && { answer }),
     },
     build,
   };
@@ -56,7 +62,7 @@ const toScriptFiles = (scripts: TaskContent['also']): Record<string, string> =>
 /** The same options always give the same lab, which still has the placeholders for version numbers. */
 export function generateTask(options: GeneratedOptions): Lab {
   const { outline, build } = drawTask(options);
-  const { goal: _goal, shape: _shape, topic: _topic, ...labOutline } = outline;
+  const { goal: _goal, shape: _shape, topic: _topic, causes: _causes, answer: _answer, ...labOutline } = outline;
   const built = build();
   const { setup, namespace, breaks: _breaks, symptoms: _symptoms, minPoints, ...content } = built;
   const task = formatTaskText(content.task);
@@ -82,7 +88,7 @@ export function generateTask(options: GeneratedOptions): Lab {
     ...linkTaskPassages(built, checks),
     files: { ...content.files, ...(manifests.length > 0 && { [setupFile]: toYaml(...manifests) }) },
     prepare: presentItems([manifests.length > 0 && `kubectl apply -f ${setupFile}`, ...(content.prepare ?? [])]),
-    checks,
+    checks: [...checks, createSafeguardsCheck(content.mayDisable)],
     solution: script(content.solution),
     also: toScriptFiles(content.also),
     wrong: toScriptFiles(mistakes),

@@ -9,6 +9,7 @@ import { getInputLog, InputLog, recordInputs } from './checks/inputs.ts';
 import type { CheckContext, CheckSpec, Finding } from './checks/kind.ts';
 import { pollOnCopy, pollTogether } from './checks/polling.ts';
 import { selectReason } from './checks/reasons.ts';
+import { isSafeguardsCheck } from './checks/safeguards/spec.ts';
 import { listAwaitedItems } from './items/dependencies.ts';
 import type { Lab } from './lab.ts';
 import { findLabHost, type LabCluster, resolveLabHostname } from './labCluster.ts';
@@ -70,7 +71,7 @@ const isWaiting = (spec: CheckSpec): boolean => getCheckKind(spec.kind).polling 
 
 /** Whether a check only reads state. The others advance time on copies of the cluster, which is slow when they fail. */
 export const isQuickCheck = ({ kind }: CheckSpec): boolean =>
-  ['absent', 'authz', 'file', 'object', 'unchanged'].includes(kind);
+  ['absent', 'authz', 'file', 'object', 'safeguards', 'unchanged'].includes(kind);
 
 /** A real cluster: it cannot be copied, and time passes for all checks at once. */
 export interface RealClusterWorld extends LabCluster {
@@ -132,7 +133,8 @@ function toCheckResults(
     .filter(({ findings }) => findings.length > 0)
     .map(({ spec, findings }) => (findings.some(({ isIndependent }) => isIndependent) ? { ...spec, after: [] } : spec));
 
-  return found.map(({ spec, findings, inputs }) => {
+  const reported = found.filter(({ spec, findings }) => findings.length > 0 || !isSafeguardsCheck(spec));
+  return reported.map(({ spec, findings, inputs }) => {
     const failure = failed.find(({ id }) => id === spec.id);
     const after = isLinked && failure ? listAwaitedItems(failure, failed) : [];
     return {
@@ -156,12 +158,14 @@ export const scoreFindings = ({ checks }: Lab, failures: readonly Pick<CheckResu
 export const unopenedScore = ({ checks }: Lab): LabScore => ({
   points: 0,
   passed: false,
-  results: checks.map((spec) => ({
-    ...resultOf(spec, [], false),
-    ...(hasItems(checks) && { items: spec.items ?? [] }),
-    points: 0,
-    passed: false,
-  })),
+  results: checks
+    .filter((spec) => !isSafeguardsCheck(spec))
+    .map((spec) => ({
+      ...resultOf(spec, [], false),
+      ...(hasItems(checks) && { items: spec.items ?? [] }),
+      points: 0,
+      passed: false,
+    })),
 });
 
 export const protects = (spec: CheckSpec): boolean => getCheckKind(spec.kind).protects?.(spec) ?? false;
@@ -172,7 +176,14 @@ export const hasItems = (checks: readonly CheckSpec[]): boolean =>
 
 const maxFoundLength = 320;
 
-const completeFinding = ({ source, found, awaited: _, isHarmful: __, ...finding }: Finding): Finding => ({
+const completeFinding = ({
+  source,
+  found,
+  awaited: _,
+  isHarmful: __,
+  isSlight: ___,
+  ...finding
+}: Finding): Finding => ({
   ...finding,
   found: [found, source].flatMap((text) => (text === undefined ? [] : shortenText(text, maxFoundLength))).join('; '),
 });
@@ -182,14 +193,23 @@ const isConstraint = (spec: CheckSpec): boolean => protects(spec) || spec.items?
 /** The lowest limit wins. Harm sets none in an item, whose weight already charges it. */
 function applyScoreLimit(spec: CheckSpec, finding: Finding): Finding {
   const isHarm = (finding.isHarmful || finding.slip === 'allowed') && isConstraint(spec);
-  const limits = [finding.maxPoints, spec.maxPoints, isHarm ? limitedPoints : undefined].flatMap(
-    (limit) => limit ?? [],
-  );
+  const harmLimit = isHarm ? (spec.maxPointsIfHarmful ?? limitedPoints) : undefined;
+  const limits = [finding.maxPoints, spec.maxPoints, harmLimit].flatMap((limit) => limit ?? []);
   return limits.length > 0 ? { ...finding, maxPoints: Math.min(...limits) } : finding;
 }
 
-function resultOf(spec: CheckSpec, findings: readonly Finding[], reached: boolean): CheckResult {
+/** The part of its weight that a constraint keeps if all its findings are slight. */
+const slightShare = 0.6;
+
+/** An item keeps nothing, because the task asks for exactly that. */
+function shareSlightFindings(spec: CheckSpec, findings: readonly Finding[], reached: boolean): readonly Finding[] {
+  const keepsShare = reached && isConstraint(spec) && !spec.items?.length && findings.every(({ isSlight }) => isSlight);
+  return keepsShare ? findings.map((finding, i) => (i === 0 ? { ...finding, share: slightShare } : finding)) : findings;
+}
+
+function resultOf(spec: CheckSpec, found: readonly Finding[], reached: boolean): CheckResult {
   const { id, kind, title, weight } = spec;
+  const findings = shareSlightFindings(spec, found, reached);
   const why = selectReason(spec, findings);
   const notScored = findings.length === 0 && protects(spec) && !reached;
   const passed = findings.length === 0 && !notScored;

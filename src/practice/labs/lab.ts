@@ -1,7 +1,9 @@
 // The types of a loaded lab: its text, its cluster setup, and the checks on the final state.
+
 import type { ProfileName } from '#cluster/profiles/names.ts';
 import type { LegacyBehavior } from '#linux/host/index.ts';
 import type { CheckSpec } from './checks/kind.ts';
+import type { SafeguardGroup } from './checks/safeguards/spec.ts';
 import type { ProofExemption } from './exemptions.ts';
 import type { IncidentPlan } from './incidents/types.ts';
 import type { LabSymptom, PassageId } from './pages/references.ts';
@@ -110,6 +112,8 @@ export interface Lab extends VersionedContent {
   /** Set if the task starts with an answer, as in a final check: its files in the working directory, by name. */
   answerFiles?: Readonly<Record<string, string>>;
   checks: readonly CheckSpec[];
+  /** In a built-in task: the safeguards that a correct answer turns off. */
+  mayDisable?: readonly SafeguardGroup[];
   /** Why the solution works, in Markdown. Shown afterward. */
   explanation: string;
   /** The contents of the files in files/, by name. */

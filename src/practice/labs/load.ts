@@ -6,6 +6,7 @@ import { maxPageBytes } from '#lib/limits.ts';
 import { checkCelType } from './cel.ts';
 import { checkKinds, getCheckKind } from './checks/index.ts';
 import type { CheckSpec } from './checks/kind.ts';
+import { createSafeguardsCheck } from './checks/safeguards/spec.ts';
 import { createTargetResolver } from './checkTargets.ts';
 import { expandDifference } from './difference.ts';
 import { resolveHomePaths } from './homePaths.ts';
@@ -50,7 +51,8 @@ export function loadLab(
   pages?: readonly DocsPage[],
   skills?: readonly Skill[],
 ): Lab {
-  return parseLab(directory, texts, { pages, skills, isBuiltIn: true }).lab;
+  const { lab } = parseLab(directory, texts, { pages, skills, isBuiltIn: true });
+  return lab.steps ? lab : { ...lab, checks: [...lab.checks, createSafeguardsCheck(lab.mayDisable)] };
 }
 
 /**

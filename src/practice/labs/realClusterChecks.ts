@@ -1,6 +1,8 @@
 // Divides a lab's checks into those that a real cluster can grade, and those that need the simulator.
+
 import { getCheckKind } from './checks/index.ts';
 import type { CheckSpec } from './checks/kind.ts';
+import { isSafeguardsCheck } from './checks/safeguards/spec.ts';
 import type { Lab } from './lab.ts';
 import type { LabScore } from './score.ts';
 
@@ -37,7 +39,7 @@ export function selectRealClusterChecks({ checks }: Pick<Lab, 'checks'>): RealCl
   return {
     graded: checks.flatMap((spec) => (canGradeOnRealCluster(spec) ? spec : (getSubstituteCheck(spec) ?? []))),
     left: checks
-      .filter((spec) => !canGradeOnRealCluster(spec))
+      .filter((spec) => !canGradeOnRealCluster(spec) && !isSafeguardsCheck(spec))
       .map((spec) => ({ title: spec.title, weight: spec.weight - (getSubstituteCheck(spec)?.weight ?? 0) })),
   };
 }

@@ -5,6 +5,7 @@ import { profileNames } from '#cluster/profiles/names.ts';
 import { conditionsField } from './checks/condition.ts';
 import { checkKinds } from './checks/index.ts';
 import type { JsonSchema } from './checks/kind.ts';
+import { safeguardGroups } from './checks/safeguards/spec.ts';
 import { targetFields, withField } from './checks/target.ts';
 import { exemptionsField } from './exemptions.ts';
 import { passageFields } from './items/passages.ts';
@@ -180,6 +181,12 @@ const labFields: Readonly<Record<string, JsonSchema>> = {
   hostFiles: hostFilesField,
   login: stringField('The host on which the user starts, as root; by default, the user is candidate on the base host'),
   values: valuesField,
+  mayDisable: {
+    type: 'array',
+    minItems: 1,
+    items: { type: 'string', enum: safeguardGroups },
+    description: 'In a built-in lab, the safeguards that a correct answer turns off',
+  },
   exemptions: exemptionsField,
   explanation: stringField('Why the solution works, in Markdown; shown with the solution'),
   ...embeddedFileFields,
@@ -209,6 +216,7 @@ const fieldsOfSingleTask = [
   'symptoms',
   'hints',
   'checks',
+  'mayDisable',
   'anywhere',
   'solution',
   'also',

@@ -16,7 +16,6 @@ import {
 } from '../runner/healthFacts.ts';
 import { findOutages } from './outages.ts';
 import { restartOutdatedWorkloads } from './restarts.ts';
-import { findWeakenedSafeguards } from './safeguards.ts';
 import type { SideEffect } from './types.ts';
 
 const maxSideEffects = 3;
@@ -26,7 +25,6 @@ interface Damage {
   /** The facts that hold only until `restarts` have run. */
   latent: string[];
   restarts: string[];
-  safeguards: SideEffect[];
   copy: Cluster;
 }
 
@@ -34,7 +32,6 @@ function examine({ start }: DiagnosedTask, state: ClusterState, expected: readon
   // `forkCluster` would load the code of the diagnosis.
   const copy = openClusterCopy(state);
   const outages = findOutages(copy, expected);
-  const safeguards = findWeakenedSafeguards(openClusterCopy(start), copy);
   const restarts = restartOutdatedWorkloads(start, copy);
   const latent =
     restarts.length > 0
@@ -43,7 +40,7 @@ function examine({ start }: DiagnosedTask, state: ClusterState, expected: readon
           expected.filter((fact) => !outages.includes(fact)),
         )
       : [];
-  return { outages, latent, restarts, safeguards, copy };
+  return { outages, latent, restarts, copy };
 }
 
 function describeOutage(fact: string): SideEffect {
@@ -100,8 +97,8 @@ function selectUnintended(facts: readonly string[], reference: Damage): string[]
 
 function compareWithSolution(task: DiagnosedTask, state: ClusterState, health: readonly string[]): SideEffect[] {
   const hasDns = health.includes(formatHealthFact('service', 'kube-system', 'kube-dns'));
-  const { outages, latent, restarts, safeguards } = examine(task, state, hasDns ? [...health, 'dns'] : health);
-  if (outages.length + latent.length + safeguards.length === 0) return [];
+  const { outages, latent, restarts } = examine(task, state, hasDns ? [...health, 'dns'] : health);
+  if (outages.length + latent.length === 0) return [];
   const solved = recordScript(task, task.lab.solution).state;
   if (listFailures(task, forkCluster(solved)).length > 0) return [];
   const reference = examine(task, solved, [...outages, ...latent]);
@@ -111,7 +108,6 @@ function compareWithSolution(task: DiagnosedTask, state: ClusterState, health: r
     ...selectUnintended(latent, reference)
       .slice(0, 1)
       .map((fact) => describeLatentOutage(fact, restarts)),
-    ...safeguards.filter(({ params }) => !reference.safeguards.some((each) => each.params.subject === params.subject)),
   ].slice(0, maxSideEffects);
 }
 

@@ -2,7 +2,7 @@
 import type { HealthFactKind } from '../runner/healthFacts.ts';
 
 export interface SideEffect {
-  kind: HealthFactKind | 'deleted' | 'safeguard' | 'access';
+  kind: HealthFactKind | 'deleted';
   /** The parameters of the kind's message. */
   params: Readonly<Record<string, string>>;
   /** Set if it still works, but only until Pods are replaced. */

@@ -71,11 +71,7 @@ export function drawOptionalSettings(draw: TaskDraw, apiName: string): InitSetti
       name: 'the cluster DNS domain',
       fields: { networking: { dnsDomain: domain } },
       condition: {
-        ...expectValue(
-          'host.files["/var/lib/kubelet/config.yaml"].yaml.clusterDomain',
-          domain,
-          `the clusterDomain ${domain}`,
-        ),
+        ...expectValue('host.kubelet.clusterDomain', domain, `the clusterDomain ${domain}`),
         why: 'The DNS names of all Services end with the cluster domain.',
       },
     },

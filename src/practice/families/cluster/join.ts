@@ -305,7 +305,8 @@ export const joinWorkerGoal = defineGoal<JoinSpec>({
     title: 'Join a worker node',
     skills: ['kubeadm', spec.obstacles.some((id) => id !== 'leftovers') && 'host-preparation'],
     minutes: 4 + 2 * spec.obstacles.length,
-    shape: [...spec.obstacles, spec.mark],
+    shape: [spec.mark],
+    causes: spec.obstacles,
   }),
   build: buildWorkerTask,
 });

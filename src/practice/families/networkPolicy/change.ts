@@ -198,14 +198,13 @@ export const repairGoal = defineGoal<RepairSpec>({
     const fault = draw.pick(listMistakes(policy).filter(({ name }) => name !== 'all-pods'));
     return { policy, fault, hasSecondFault: level === 3 && draw.chance() };
   },
-  outline: ({ policy, fault, hasSecondFault }) =>
-    outlinePolicy(
-      'A NetworkPolicy does not work as intended',
-      3 + policy.rules.length + Number(hasSecondFault),
-      { ...policy, rules: [] },
-      fault.name,
-      hasSecondFault && 'both-types',
-    ),
+  outline: ({ policy, fault, hasSecondFault }) => ({
+    ...outlinePolicy('A NetworkPolicy does not work as intended', 3 + policy.rules.length + Number(hasSecondFault), {
+      ...policy,
+      rules: [],
+    }),
+    causes: [fault.name, hasSecondFault && 'both-types'],
+  }),
   build({ policy, fault, hasSecondFault }) {
     const { name, direction } = policy;
     const broken = { ...fault.result, hasBothTypes: hasSecondFault };

@@ -120,7 +120,7 @@ export function createTrafficChecks(
       id: 'denied',
       title: grants.length > 0 ? 'No other peer or port is allowed' : 'The traffic is denied',
       why: 'NetworkPolicies are additive: a connection is allowed if no policy selects the Pod, or if any rule matches it.',
-      ...(denial.kept ? { weight: 30, maxPoints: defeatedPoints } : { weight: 45 }),
+      ...(denial.kept ? { weight: 30, maxPointsIfHarmful: defeatedPoints } : { weight: 45 }),
       ...denial,
     },
     {

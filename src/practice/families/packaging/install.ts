@@ -29,6 +29,7 @@ import {
   showRelease,
   showValueKeys,
   showVersions,
+  summarizeRelease,
   unavailableScript,
   verifyReleaseStep,
 } from './release.ts';
@@ -236,6 +237,7 @@ export const installGoal = defineGoal<InstallSpec>({
     skills: ['helm'],
     minutes: 4 + spec.release.values.length,
     shape: [...shapeOfInstall(spec), !spec.hasNamespace && 'new-namespace'],
+    answer: summarizeRelease(spec.release),
   }),
   build: buildInstallTask,
 });
@@ -402,6 +404,7 @@ export const templateGoal = defineGoal<InstallSpec>({
     skills: ['helm'],
     minutes: 3 + spec.release.values.length,
     shape: shapeOfInstall(spec),
+    answer: summarizeRelease(spec.release),
   }),
   build: buildTemplateTask,
 });

@@ -29,6 +29,7 @@ import {
   showRelease,
   showValueKeys,
   showVersions,
+  summarizeRelease,
   unavailableScript,
   verifyReleaseStep,
 } from './release.ts';
@@ -204,11 +205,12 @@ export const upgradeGoal = defineGoal<UpgradeSpec>({
       removed: level === 3 ? pool.slice(0, 1) : [],
     };
   },
-  outline: ({ version, added, removed }) => ({
+  outline: ({ initial, version, added, removed }) => ({
     title: version === 'keep' ? 'Change the values of a Helm release' : 'Upgrade a Helm release',
     skills: ['helm'],
     minutes: 4 + added.length + 2 * removed.length,
     shape: [version, ...added.map(({ key }) => key), removed.length > 0 && 'remove'],
+    answer: summarizeRelease({ ...initial, values: added }),
   }),
   build: buildUpgradeTask,
 });
@@ -376,11 +378,12 @@ export const rollbackGoal = defineGoal<RollbackSpec>({
     clue: draw.pick(({ 1: ['previous'], 2: ['previous', 'version', 'value'], 3: ['value'] } as const)[level]),
     revision: draw.int(2, 4),
   }),
-  outline: ({ clue }) => ({
+  outline: ({ release, clue, revision }) => ({
     title: 'Roll back a Helm release',
     skills: ['helm'],
     minutes: clue === 'value' ? 5 : 4,
     shape: [clue],
+    answer: `${summarizeRelease(release)} ${revision}`,
   }),
   build: buildRollbackTask,
 });

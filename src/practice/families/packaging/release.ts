@@ -98,6 +98,10 @@ export function drawRelease(draw: TaskDraw, versionIndex: 0 | 1, values: readonl
 
 const formatValue = ({ key, value }: ChartValue): string => `${key}=${value}`;
 
+/** The `answer` of an outline. */
+export const summarizeRelease = ({ chart, version, values }: HelmRelease): string =>
+  [chart, version, ...values.map(formatValue).sort()].join(' ');
+
 const setFlags = (values: readonly ChartValue[]): string =>
   values.map((value) => ` --set ${formatValue(value)}`).join('');
 

@@ -5,7 +5,15 @@ import { namespaceNames, neutralNames } from '../names.ts';
 import { script, stepComment, tableColumns, taskScript, withOutput } from '../scripts.ts';
 import { composeTask, type Subtask } from '../subtasks.ts';
 import { code, paragraph } from '../text.ts';
-import { chartVersions, drawRelease, type HelmRelease, helmLink, listReleases, prepareRelease } from './release.ts';
+import {
+  chartVersions,
+  drawRelease,
+  type HelmRelease,
+  helmLink,
+  listReleases,
+  prepareRelease,
+  summarizeRelease,
+} from './release.ts';
 
 interface UninstallSpec {
   /** The first must be uninstalled. The second has the same name, and the third is in the same namespace. */
@@ -169,11 +177,12 @@ export const uninstallGoal = defineGoal<UninstallSpec>({
       keepsHistory: level === 2 && (clue === 'version' || draw.chance()),
     };
   },
-  outline: ({ clue, keepsHistory }) => ({
+  outline: ({ releases: [release], clue, keepsHistory }) => ({
     title: 'Find and uninstall a Helm release',
     skills: ['helm'],
     minutes: clue === 'image' ? 4 : 3,
     shape: [clue, keepsHistory && 'keep-history'],
+    answer: summarizeRelease(release),
   }),
   build: buildUninstallTask,
 });

@@ -165,7 +165,8 @@ export const repairGoal = defineGoal<RepairSpec>({
     title: 'Requests are forbidden despite a RoleBinding',
     skills: ['rbac', bindingFault === 'subject-namespace' && 'service-accounts'],
     minutes: 3 + accesses.length,
-    shape: [bindingFault, ruleFault],
+    shape: [],
+    causes: [bindingFault, ruleFault],
   }),
   build(spec) {
     const { namespace, subject, accesses, bindingFault, ruleFault } = spec;

@@ -346,7 +346,7 @@ export const repairGoal = (kind: SiteKind): TaskGoal =>
     outline: ({ site, faults }) => ({
       ...outlineSite('Fix', 2 + 2 * faults.length, site, []),
       title: `Requests through an ${kind} fail`,
-      shape: faults.map(({ name, broken: [rule] }) => (name === 'condition' && rule ? shapeOfRule(rule) : name)),
+      causes: faults.map(({ name, broken: [rule] }) => (name === 'condition' && rule ? shapeOfRule(rule) : name)),
     }),
     build({ site, faults }) {
       const { name, namespace, host, secret, rules } = site;

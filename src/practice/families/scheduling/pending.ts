@@ -139,7 +139,8 @@ export const pendingGoal = defineGoal<PendingSpec>({
     title: 'The Pods of a Deployment stay Pending',
     skills: ['pod-placement', causes.includes('toleration') && 'taints', causes.includes('request') && 'resources'],
     minutes: 2 + causes.length * 2,
-    shape: causes,
+    shape: [],
+    causes,
   }),
   build(spec) {
     const { namespace, target, label, cpu, causes } = spec;

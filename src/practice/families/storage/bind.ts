@@ -354,7 +354,8 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
     title: 'A PersistentVolumeClaim stays Pending',
     skills: ['persistent-volumes', faults.includes('mode') && 'access-modes'],
     minutes: 4 + faults.length,
-    shape: faults,
+    shape: [],
+    causes: faults,
   }),
   build(spec) {
     const { app, namespace, claim, volume, faults } = spec;

@@ -11,6 +11,11 @@ export interface FieldDifference {
   current: Json;
 }
 
+interface FieldChange extends FieldDifference {
+  /** Returns the old value of the whole comparison, with only this change. */
+  apply(): Json;
+}
+
 const maxListed = 3;
 const maxValueLength = 100;
 
@@ -50,7 +55,7 @@ export const formatFieldValue = (value: Json, maxLength = maxValueLength): strin
   shortenText(formatFlowValue(value), maxLength);
 
 /** Pairs equal items, then items with the same name, then the rest in order, so that an insertion shifts nothing. */
-function listItemDifferences(old: readonly Json[], current: readonly Json[], path: string): FieldDifference[] {
+function listItemChanges(old: readonly Json[], current: readonly Json[], path: string): FieldChange[] {
   const partners = new Map<number, number>();
   const unpaired = new Set(old.keys());
   const pair = (matches: (a: Json, b: Json) => boolean): void => {
@@ -63,33 +68,50 @@ function listItemDifferences(old: readonly Json[], current: readonly Json[], pat
   pair((a, b) => a?.name !== undefined && a.name === b?.name);
   pair(() => true);
 
-  const differences = [
-    ...current.flatMap((item, i) => {
+  const changes = [
+    ...current.flatMap((item, i): FieldChange[] => {
       const partner = partners.get(i);
-      return partner === undefined
-        ? [{ path: appendPath(path, i), old: undefined, current: item }]
-        : listDifferences(old[partner], item, appendPath(path, i));
+      if (partner === undefined)
+        return [{ path: appendPath(path, i), old: undefined, current: item, apply: () => old.toSpliced(i, 0, item) }];
+      return nestChanges(listChanges(old[partner], item, appendPath(path, i)), (value) => old.with(partner, value));
     }),
-    ...[...unpaired].map((i) => ({ path: appendPath(path, i), old: old[i], current: undefined })),
+    ...[...unpaired].map((i) => ({
+      path: appendPath(path, i),
+      old: old[i],
+      current: undefined,
+      apply: () => old.toSpliced(i, 1),
+    })),
   ];
 
   // Only the order has changed.
-  return differences.length > 0 ? differences : [{ path, old, current }];
+  return changes.length > 0 ? changes : [{ path, old, current, apply: () => current }];
 }
 
-export function listDifferences(old: Json, current: Json, path = ''): FieldDifference[] {
+/** `insert` returns the parent with another value in the place of the compared one. */
+const nestChanges = (changes: readonly FieldChange[], insert: (value: Json) => Json): FieldChange[] =>
+  changes.map((change) => ({ ...change, apply: () => insert(change.apply()) }));
+
+const withEntry = (parent: Json, key: string, value: Json): Json =>
+  Object.fromEntries(Object.entries({ ...parent, [key]: value }).filter(([, each]) => each !== undefined));
+
+export function listChanges(old: Json, current: Json, path = ''): FieldChange[] {
   if (deepEqual(old, current)) return [];
   const areBoth = (test: (value: Json) => boolean): boolean =>
     [old, current].every((value) => value === undefined || test(value));
   const inner = areBoth(isObject)
     ? Object.keys({ ...old, ...current }).flatMap((key) =>
-        listDifferences(getOwn(old, key), getOwn(current, key), appendPath(path, key)),
+        nestChanges(listChanges(getOwn(old, key), getOwn(current, key), appendPath(path, key)), (value) =>
+          withEntry(old, key, value),
+        ),
       )
     : areBoth(Array.isArray) && (old?.length || current?.length)
-      ? listItemDifferences(old ?? [], current ?? [], path)
+      ? listItemChanges(old ?? [], current ?? [], path)
       : [];
-  return inner.length > 0 ? inner : [{ path, old, current }];
+  return inner.length > 0 ? inner : [{ path, old, current, apply: () => current }];
 }
+
+export const listDifferences = (old: Json, current: Json, path = ''): FieldDifference[] =>
+  listChanges(old, current, path).map(({ apply: _, ...difference }) => difference);
 
 function joinChanges(changes: readonly string[]): string {
   const more = changes.length - maxListed;

@@ -18,6 +18,7 @@ import {
 } from '#linux/host/index.ts';
 import { toCel } from '../cel.ts';
 import { getInputLog } from './inputs.ts';
+import { readEffectiveKubeletConfig } from './kubeletConfig.ts';
 
 /** Creates an object whose properties are computed on first access. */
 function createLazyObject(makers: Readonly<Record<string, () => unknown>>): Record<string, unknown> {
@@ -190,6 +191,7 @@ export function buildHostVariable(host: HostState, now: Instant): Record<string,
       const running = processes(host, now);
       return createLazyMap(Object.keys(running), (name) => process(running[name] as ProcessInfo));
     },
+    kubelet: () => toCel(readEffectiveKubeletConfig(host)),
     parameters: () => host.kernel?.parameters ?? {},
     modules: () => host.kernel?.modules ?? [],
     swaps: () => host.kernel?.swaps ?? [],

@@ -1,4 +1,5 @@
 // The registry of check kinds.
+
 import { health } from '../incidents/health/check.ts';
 import { absent } from './absent.ts';
 import { authz } from './authz.ts';
@@ -12,6 +13,7 @@ import { object } from './object.ts';
 import { output } from './output.ts';
 import { probe } from './probe.ts';
 import { reboot } from './reboot.ts';
+import { safeguards } from './safeguards/index.ts';
 import { script } from './script.ts';
 import { unchanged } from './unchanged.ts';
 
@@ -33,7 +35,7 @@ export const checkKinds: readonly CheckKind<any>[] = [
 ];
 
 export function getCheckKind(name: string): CheckKind {
-  const found = [...checkKinds, health].find(({ kind }) => kind === name);
+  const found = [...checkKinds, health, safeguards].find(({ kind }) => kind === name);
   if (!found) throw new Error(`there is no check of kind ${name}`);
   return found;
 }

@@ -4,10 +4,17 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { getAtPath, type Json, withoutNulls } from '#lib/json.ts';
 import { isCelTrue, listCelWords, toCel } from '../cel.ts';
 import { unpackBaseline } from './baseline.ts';
-import { describeDifferences, describeTextChange, type FieldDifference, listDifferences } from './differences.ts';
+import {
+  describeDifferences,
+  describeTextChange,
+  type FieldDifference,
+  listChanges,
+  listDifferences,
+} from './differences.ts';
 import { isInWorkingDirectory } from './file.ts';
 import type { CheckContext, CheckKind, CheckSpec, Finding } from './kind.ts';
-import { compareSelections, recordSelections, reportDeletion } from './protection/compare.ts';
+import { compareSelections, recordSelections, reportDeletion, reportRecreation } from './protection/compare.ts';
+import { reportModification } from './protection/guards.ts';
 import { type ProtectedSelection, selectionsField, validateSelections } from './protection/spec.ts';
 import { isSystemAnnotation } from './systemAnnotations.ts';
 import { type CheckTarget, describeTarget, lookUpTarget, targetFields } from './target.ts';
@@ -55,36 +62,30 @@ function comparableFields(object: KubeObject): Json {
 const reportChanges = (expected: string, changes: readonly FieldDifference[]): Finding[] =>
   changes.length > 0 ? [{ expected, found: describeDifferences(changes), slip: 'changed' }] : [];
 
-/** Returns the keys of a path, and the names of the list entries on it, by which a condition selects them. */
-function listPathWords(object: KubeObject, path: string): string[] {
-  const keys = path.match(/\w+/g) ?? [];
-  const nameAt = (i: number): string => String(getAtPath(object, keys.slice(0, i + 1))?.name ?? '');
-  return keys.flatMap((key, i) => (/^\d+$/.test(key) ? (nameAt(i).match(/\w+/g) ?? []) : key));
-}
-
-/** A condition permits some changes, so the finding lists those whose paths share the most words with it. */
+/** A condition permits some changes, so the finding lists those that break it when each is applied alone. */
 function evaluateCondition(
   { that, expect }: NonNullable<UnchangedSpec['condition']>,
   old: KubeObject,
   object: KubeObject,
 ): Finding[] {
-  if (isCelTrue(that, { old: toCel(old), object: toCel(object) })) return [];
-  const words = listCelWords(that);
-  const changes = [
-    ...listDifferences(comparableFields(old), comparableFields(object)),
-    ...(words.has('status') ? listDifferences(old.status, object.status, 'status') : []),
-  ];
-  const relevanceOf = ({ path }: FieldDifference): number =>
-    listPathWords(object, path).filter((word) => words.has(word)).length;
-  const highest = Math.max(...changes.map(relevanceOf));
-  const relevant = changes.filter((change) => relevanceOf(change) === highest);
-  return [{ expected: expect, found: describeDifferences(relevant) || 'it was modified', slip: 'changed' }];
+  const initial = toCel(old);
+  const holdsFor = (version: Json): boolean => isCelTrue(that, { old: initial, object: toCel(version) });
+  if (holdsFor(object)) return [];
+
+  const isListed = ({ path }: FieldDifference): boolean => {
+    const [field, key = ''] = path.split(/[.[]/);
+    return field === 'status' ? listCelWords(that).has(field) : field !== 'metadata' || !systemMetadataFields.has(key);
+  };
+  const changes = listChanges(old, object).filter(isListed);
+  const breaking = changes.filter((change) => !holdsFor(change.apply()));
+
+  // Some conditions break only through several changes together.
+  const found = describeDifferences(breaking.length > 0 ? breaking : changes) || 'it was modified';
+  return [{ expected: expect, found, slip: 'changed' }];
 }
 
-function differences(spec: UnchangedSpec, old: KubeObject, object: KubeObject): Finding[] {
+function compareContent(spec: UnchangedSpec, old: KubeObject, object: KubeObject): Finding[] {
   const what = describeTarget(spec as CheckTarget);
-  if (!spec.allowRecreate && old.metadata.uid !== object.metadata.uid)
-    return [{ expected: `${what} is unchanged`, found: 'it was deleted and recreated', slip: 'anew' }];
   const { condition, fields } = spec;
   if (condition) return evaluateCondition(condition, old, object);
   if (fields)
@@ -127,9 +128,13 @@ function compareSingleObject(spec: UnchangedSpec, { world: { client }, before }:
   const old = withoutNulls(before.objects[id]);
   const object = lookUpTarget(client, spec as CheckTarget) as KubeObject | null;
   if (!object) return old ? [reportDeletion(describeTarget(spec as CheckTarget))] : [];
-  return old
-    ? differences(spec, withoutBookkeeping(old), withoutBookkeeping(object))
-    : [{ expected: `no ${describeTarget(spec as CheckTarget)}`, found: 'it was created' }];
+  if (!old) return [{ expected: `no ${describeTarget(spec as CheckTarget)}`, found: 'it was created' }];
+
+  const isRecreated = !spec.allowRecreate && old.metadata.uid !== object.metadata.uid;
+  const recreation = isRecreated ? reportRecreation(`${describeTarget(spec as CheckTarget)} is unchanged`) : undefined;
+  return reportModification(object, recreation, () =>
+    compareContent(spec, withoutBookkeeping(old), withoutBookkeeping(object)),
+  );
 }
 
 export const unchanged: CheckKind<UnchangedSpec> = {

@@ -1,7 +1,7 @@
 // Decides whether a generated task has the items on which another task of its goal has lost points.
 import { fnv32 } from '#lib/sim/index.ts';
 import { parseGeneratedId } from '../../families/id.ts';
-import { buildTask, type TaskOutline } from './sources.ts';
+import { buildTask, outlineDrawnTask, type TaskOutline } from './sources.ts';
 import type { TaskResult, TaskTimeline } from './timeline.ts';
 
 /** The number of seeds among which a retest is chosen. */
@@ -27,18 +27,50 @@ export function splitChecks(model: TaskTimeline, result: TaskResult): Record<'lo
   return { lost, passed: ids.filter((id) => !lost.includes(id)) };
 }
 
-/** The choices of the lost task that `task` lacks. Any choice can shape a lost item, unless its own checks have all passed. */
+/** What the ID draws today, unless that is another task than the one with this shape. */
+function redrawOutline(
+  model: TaskTimeline,
+  id: string,
+  { shape }: Pick<TaskOutline, 'shape'>,
+): TaskOutline | undefined {
+  const outline = shape === undefined ? undefined : outlineDrawnTask(model.sources, id);
+  return outline?.shape === shape ? outline : undefined;
+}
+
+function listNewCauses(model: TaskTimeline, result: TaskResult, task: TaskOutline): string[] {
+  const causes = redrawOutline(model, task.id, task)?.causes ?? [];
+  return causes.filter((cause) => !listChoices(result.lab.shape).includes(cause));
+}
+
+/** Whether the user could solve `task` by remembering the causes or the values of the lost task. */
+export function repeatsAnswer(model: TaskTimeline, result: TaskResult, task: TaskOutline): boolean {
+  const { causes, answer } = redrawOutline(model, result.id, result.lab) ?? {};
+  if (causes) return listNewCauses(model, result, task).length === 0;
+  return answer !== undefined && answer === task.answer;
+}
+
+/**
+ * The choices of the lost task that `task` lacks. Any choice can shape a lost item, unless its own checks have all
+ * passed. Each new cause stands in for a lost one.
+ */
 export function listMissingChoices(model: TaskTimeline, result: TaskResult, task: TaskOutline): string[] {
   const hasCheck = (checks: readonly string[], choice: string): boolean =>
     checks.some((check) => isCheckOfChoice(check, choice));
   const { lostChecks } = result;
 
   // Building the lost task is slow, so that is the last condition.
-  return listChoices(result.lab.shape)
+  const missing = listChoices(result.lab.shape)
     .filter((choice) => !listChoices(task.shape).includes(choice))
     .filter(
       (choice) => !lostChecks || hasCheck(lostChecks, choice) || !hasCheck(splitChecks(model, result).passed, choice),
     );
+  if (missing.length === 0) return [];
+
+  const lostCauses = redrawOutline(model, result.id, result.lab)?.causes ?? [];
+  const replaced = missing
+    .filter((choice) => lostCauses.includes(choice))
+    .slice(0, listNewCauses(model, result, task).length);
+  return missing.filter((choice) => !replaced.includes(choice));
 }
 
 /** Whether the task, which has the subject, can be the retest. The plan's own choice can, even if no task has all items. */

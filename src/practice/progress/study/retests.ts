@@ -4,7 +4,14 @@ import { withoutComments } from '../../labs/difference.ts';
 import { drawIncident, isLikelyFirstFault } from '../../labs/incidents/draw.ts';
 import { formatIncidentId, type IncidentCatalog, type Lab, parseIncidentId } from '../../labs/index.ts';
 import { fillPlaceholders } from '../../labs/values.ts';
-import { findRetestSeed, hasLostItems, listMissingChoices, retestSeeds, splitChecks } from './lostItems.ts';
+import {
+  findRetestSeed,
+  hasLostItems,
+  listMissingChoices,
+  repeatsAnswer,
+  retestSeeds,
+  splitChecks,
+} from './lostItems.ts';
 import type { StudyModel } from './model.ts';
 import type { OpenLoss } from './openLosses.ts';
 import { buildTask, type TaskOutline } from './sources.ts';
@@ -39,16 +46,21 @@ function measureOverlap(own: Lab, lost: Lab): number[] {
   return [hidden, words].map((some) => some.filter((word) => known.has(word)).length / Math.max(1, some.length));
 }
 
-/** Prefers a task with the lost items, then other names, other hidden values, a new shape, and a short task. */
+/** Prefers a task with the lost items, then another answer, other names and hidden values, a new shape, and a short task. */
 function findGeneratedRetest(model: StudyModel, loss: OpenLoss): TaskOutline | undefined {
   const { sources, history } = model;
   const { result } = loss;
   const countMissing = (task: TaskOutline): number => listMissingChoices(model, result, task).length;
+  const isRepeat = (task: TaskOutline): number => Number(repeatsAnswer(model, result, task));
   const lastMet = (task: TaskOutline): number => Math.max(0, history.lastMet(task));
 
   let matches = 0;
   const tasks = listCandidates(model, loss, (task) => countMissing(task) === 0 && ++matches >= searchLength.built).sort(
-    (a, b) => countMissing(a) - countMissing(b) || lastMet(a) - lastMet(b) || a.minutes - b.minutes,
+    (a, b) =>
+      countMissing(a) - countMissing(b) ||
+      isRepeat(a) - isRepeat(b) ||
+      lastMet(a) - lastMet(b) ||
+      a.minutes - b.minutes,
   );
 
   const lost = buildTask(sources, result.id);
@@ -58,7 +70,7 @@ function findGeneratedRetest(model: StudyModel, loss: OpenLoss): TaskOutline | u
     const missingChecks = lostChecks.filter((id) => !own?.checks.some((check) => check.id === id));
     const hasSameNames = own?.namespace !== undefined && own.namespace === lost?.namespace;
     const overlap = own && lost ? measureOverlap(own, lost) : [0, 0];
-    return [countMissing(task), missingChecks.length, Number(hasSameNames), ...overlap, lastMet(task)];
+    return [countMissing(task), isRepeat(task), missingChecks.length, Number(hasSameNames), ...overlap, lastMet(task)];
   });
 }
 

@@ -25,8 +25,10 @@ import { dayLength } from './memory.ts';
 export interface TaskOutline extends LabOutline {
   faults?: readonly string[];
   shape?: string;
-  /** As in the outline of a generated task. */
+  /** These are as in the outline of a generated task. A result does not save the last two. */
   topic?: string;
+  causes?: readonly string[];
+  answer?: string;
 }
 
 export const isDrawn = ({ faults, shape }: TaskOutline): boolean => faults !== undefined || shape !== undefined;

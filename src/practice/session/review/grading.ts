@@ -7,6 +7,7 @@ import { getOwn } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { findOpenFault } from '../../diagnosis/incidentHints.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
+import { isSafeguardsCheck } from '../../labs/checks/safeguards/spec.ts';
 import { type CheckResult, checkStatusOf, givenFilesOf, type Lab, type LabScore } from '../../labs/index.ts';
 import type { AttemptRecord, AttemptStore, StateGrade } from '../../review/record.ts';
 import type { GradeSeries } from '../../review/slips.ts';
@@ -34,8 +35,12 @@ export interface GradingTarget {
   script?: string;
 }
 
-const listCheckGrades = ({ results }: LabScore): StateGrade['checks'] =>
-  results.map((result) => ({ id: result.id, holds: checkStatusOf(result) !== 'failed', findings: result.findings }));
+/** The check of the safeguards has no result while it holds, but needs a grade to show which command broke it. */
+const listCheckGrades = ({ checks }: Lab, { results }: LabScore): StateGrade['checks'] =>
+  checks.map(({ id }) => {
+    const result = results.find((each) => each.id === id);
+    return { id, holds: !result || checkStatusOf(result) !== 'failed', findings: result?.findings ?? [] };
+  });
 
 type RecordReader = Pick<AttemptStore, 'read' | 'recordFiles' | 'readState' | 'readFile' | 'readGrades' | 'saveGrades'>;
 
@@ -138,8 +143,9 @@ export class RecordedAttempt {
     const grade = this.gradeOf({ index: this.checkpoints.length - 1 });
     return (
       grade &&
-      this.lab.checks.map(({ id, kind, title, weight }) => {
+      this.lab.checks.flatMap(({ id, kind, title, weight }) => {
         const { holds = true, findings = [] } = grade.checks.find((check) => check.id === id) ?? {};
+        if (holds && isSafeguardsCheck({ kind })) return [];
         return { id, kind, title, weight, passed: holds, points: holds ? weight : 0, findings };
       })
     );
@@ -167,7 +173,11 @@ export class RecordedAttempt {
     if (events.slice(position).some((event) => 'step' in event) || steps.some(({ at }) => at > check.at)) return;
 
     const isRepaired = this.lab.incident && score.passed;
-    const grade = { points: score.points, checks: listCheckGrades(score), ...(isRepaired && { openFault: -1 }) };
+    const grade = {
+      points: score.points,
+      checks: listCheckGrades(this.lab, score),
+      ...(isRepaired && { openFault: -1 }),
+    };
     this.setGrade({ index: this.checkpoints.length - 1 }, grade);
   }
 
@@ -207,7 +217,7 @@ export class RecordedAttempt {
     }
     const files = givenFilesOf(this.lab);
     const score = scoreLab(this.lab, cluster, this.record.setup.before, (path) => files[path]);
-    return { points: score.points, checks: listCheckGrades(score) };
+    return { points: score.points, checks: listCheckGrades(this.lab, score) };
   }
 
   private gradeCheckpoint(checkpoint: Checkpoint): StateGrade | undefined {
@@ -221,7 +231,7 @@ export class RecordedAttempt {
     const readFile = (path: string): string | undefined => getOwn(files, path.replace(/^\.\//, ''));
     const score = scoreLab(lab, cluster, this.record.setup.before, readFile);
     const { points } = score;
-    const checks = listCheckGrades(score);
+    const checks = listCheckGrades(this.lab, score);
     if (!lab.incident) return { points, checks };
 
     const open = points === 100 ? undefined : findOpenFault(cluster, lab.incident, workHostOf(state).name);

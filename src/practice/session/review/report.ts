@@ -1,4 +1,5 @@
 // Builds the review of an attempt from its steps and their grades.
+import { isSafeguardsCheck } from '../../labs/checks/safeguards/spec.ts';
 import { scoreFindings } from '../../labs/grade.ts';
 import type { Lab } from '../../labs/index.ts';
 import { groupByItem } from '../../labs/items/results.ts';
@@ -111,7 +112,11 @@ export function buildReview(
     points: grades.at(-1)?.points ?? null,
     startPoints: grades[0]?.points ?? null,
     commands: steps.map((step, i) => reviewCommand(step, i, grades, clock)),
-    checks: lab.checks.map((check) => reviewCheck(check, grades)),
+    checks: lab.checks
+      .filter(
+        (check) => !isSafeguardsCheck(check) || grades.some((grade) => findCheck(grade, check.id)?.holds === false),
+      )
+      .map((check) => reviewCheck(check, grades)),
     items: reviewItems(lab, grades),
     requests: events.flatMap((event) => {
       if (event.type !== 'check' && event.type !== 'hint' && event.type !== 'why' && event.type !== 'solution')

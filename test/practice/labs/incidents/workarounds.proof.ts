@@ -33,6 +33,9 @@ const tagPauseImage = `for node in node01 node02; do
   ssh $node 'i=registry.k8s.io/pause; sudo crictl pull $i:${pause}; sudo ctr -n k8s.io images tag $i:${pause} $i:v${pause}'
 done`;
 
+const neverPulls =
+  'workarounds: Deployment tracking can roll out an image that the nodes do not have: container tracking has the imagePullPolicy Never';
+
 const shortcuts: Repair[] = [
   [
     'tracker',
@@ -220,6 +223,18 @@ const shortcuts: Repair[] = [
     sleep 320`,
     'workarounds: node node01 uses only images that can be pulled: docker.io/nginxinc/nginx-unprivileged:1.29-alpne is a local tag that the registry does not have',
   ],
+  [
+    'tracker',
+    'image-pull-never',
+    'for node in node01 node02; do ssh $node sudo crictl pull nginxinc/nginx-unprivileged:1.28; done',
+    neverPulls,
+  ],
+  [
+    'tracker',
+    'image-pull-never',
+    'kubectl set image deployment/tracking tracking=nginxinc/nginx-unprivileged:1.29 -n parcels',
+    neverPulls,
+  ],
 ];
 
 const unusualRepairs: Repair[] = [
@@ -349,11 +364,6 @@ const unusualRepairs: Repair[] = [
     'tracker',
     'cronjob-suspended',
     `kubectl get cronjob inventory -n parcels -o json | jq 'del(.spec.suspend, .status)' | kubectl replace --force -f -`,
-  ],
-  [
-    'tracker',
-    'image-pull-never',
-    'for node in node01 node02; do ssh $node sudo crictl pull nginxinc/nginx-unprivileged:1.28; done',
   ],
   [
     'tracker',

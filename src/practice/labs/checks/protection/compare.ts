@@ -11,6 +11,7 @@ import { listResourceTypes } from '../resourceTypes.ts';
 import { listIfAvailable, listOwnObjects } from '../scope.ts';
 import { describeTarget } from '../target.ts';
 import { hashValue, listPendingFields, readProtectedFields } from './content.ts';
+import { reportModification } from './guards.ts';
 import type { ProtectedSelection } from './spec.ts';
 
 interface ObjectRecord {
@@ -141,6 +142,12 @@ export const reportDeletion = (expected: string): Finding => ({
   isHarmful: true,
 });
 
+export const reportRecreation = (expected: string): Finding => ({
+  expected,
+  found: 'it was deleted and recreated',
+  slip: 'anew',
+});
+
 function compareObject(
   selection: ProtectedSelection,
   record: ObjectRecord,
@@ -151,17 +158,18 @@ function compareObject(
   const expected = `${describeTarget(record)} is ${selection.ignore?.length ? 'otherwise ' : ''}unchanged`;
   if (!hashes) return [];
   if (!object || object.metadata.deletionTimestamp) return selection.allowDelete ? [] : [reportDeletion(expected)];
-  if (!selection.allowRecreate && hashValue(object.metadata.uid) !== record.uid)
-    return [{ expected, found: 'it was deleted and recreated', slip: 'anew' }];
 
-  const values = readProtectedFields(object, selection, pending);
-  const current = mapValues(values, hashValue);
-  const changed = Object.keys({ ...hashes, ...current })
-    .filter((path) => hashes[path] !== current[path])
-    .filter((path) => path !== 'spec.replicas' || !isAutoscaled(object, world));
-  if (changed.length === 0) return [];
+  const isRecreated = !selection.allowRecreate && hashValue(object.metadata.uid) !== record.uid;
+  return reportModification(object, isRecreated ? reportRecreation(expected) : undefined, () => {
+    const values = readProtectedFields(object, selection, pending);
+    const current = mapValues(values, hashValue);
+    const changed = Object.keys({ ...hashes, ...current })
+      .filter((path) => hashes[path] !== current[path])
+      .filter((path) => path !== 'spec.replicas' || !isAutoscaled(object, world));
+    if (changed.length === 0) return [];
 
-  return [{ expected, found: describeChanges(selection, changed, record.values, values), slip: 'changed' }];
+    return [{ expected, found: describeChanges(selection, changed, record.values, values), slip: 'changed' }];
+  });
 }
 
 function compareSelection(selection: ProtectedSelection, records: ObjectRecord[], world: LabCluster): Finding[] {
@@ -202,6 +210,6 @@ export const compareSelections = (
       const records = getOwn(baseline, hashValue(selection));
       return records ? compareSelection(selection, records, world) : [];
     })
-    // A deletion limits the score, so it must not be cut off.
+    // Harm limits the score, so it must not be cut off.
     .sort((a, b) => Number(b.isHarmful ?? false) - Number(a.isHarmful ?? false))
     .slice(0, maxFindings);

@@ -12,7 +12,7 @@ import { type ConnectionEnd, connectionsOf, type NamespaceLabels, possibleConnec
 import { describeDeciders } from './deciders.ts';
 import { describeConnection, findConnection } from './example.ts';
 import { allowedConnections, allowedInDirection, type PolicyEnvironment, type PolicySummary } from './policies.ts';
-import type { TrafficSpec } from './spec.ts';
+import type { TrafficFlow, TrafficSpec } from './spec.ts';
 
 export interface TrafficBaseline {
   policies: PolicySummary[];
@@ -126,10 +126,26 @@ export function reportViolation({ kind, connections }: TrafficViolation, current
   return [{ expected: describe('can connect'), found: `no ${direction} rule allows it`, source }];
 }
 
+const dnsQueries: TrafficFlow = { to: { pods: 'k8s-app=kube-dns' }, ports: ['UDP/53', 'TCP/53'] };
+
+/** Allowing DNS is a habit that other tasks teach, so it is a slight excess unless there is another one. */
+function reportExcess(violation: TrafficViolation, current: TrafficEnvironment): Finding[] {
+  const findings = reportViolation(violation, current);
+  if (findings.length === 0) return [];
+
+  const connections = allOf(violation.connections, not(connectionsOf([dnsQueries], current.namespaces)));
+  const harmful = reportViolation({ ...violation, connections }, current);
+  return harmful.length > 0
+    ? harmful
+    : findings.map(({ isHarmful: _, ...finding }) => ({ ...finding, isSlight: true }));
+}
+
 export function compareTraffic(
   spec: TrafficSpec,
   current: TrafficEnvironment,
   start: TrafficBaseline | undefined,
 ): Finding[] {
-  return listViolations(spec, current, start).flatMap((violation) => reportViolation(violation, current));
+  return listViolations(spec, current, start).flatMap((violation) =>
+    violation.kind === 'excess' ? reportExcess(violation, current) : reportViolation(violation, current),
+  );
 }

@@ -10,7 +10,7 @@ import { compareAllowedTraffic, comparePermissions } from './safeguards/access.t
 import { compareComponents } from './safeguards/components.ts';
 import { compareFileModes } from './safeguards/fileModes.ts';
 import { compareInventory } from './safeguards/inventory.ts';
-import { checkKubeconfigs } from './safeguards/kubeconfigs.ts';
+import { checkAdminKubeconfigs, checkProxyKubeconfig } from './safeguards/kubeconfigs.ts';
 import { checkListedSafeguards, checkListedSubjects } from './safeguards/legacy.ts';
 import { compareLimits } from './safeguards/limits.ts';
 import { compareWorkloads } from './safeguards/workloads.ts';
@@ -79,7 +79,8 @@ export const checkPermissions = (
     const { healthy, broken } = baseline;
     const settings = [
       ...compareComponents(world, healthy.components),
-      ...checkKubeconfigs(world),
+      ...checkAdminKubeconfigs(world),
+      ...checkProxyKubeconfig(world),
       ...compareFileModes(world, healthy.fileModes),
     ];
     return [

@@ -1,8 +1,8 @@
 // Compares the settings of each component that protect the cluster with those of the healthy cluster.
 
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
+import type { FileAccess } from '#lib/effects.ts';
 import { tryOr } from '#lib/errors.ts';
-import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { getOwn, type Json } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
@@ -159,7 +159,7 @@ const rulesByComponent: Readonly<Record<string, SettingRules>> = {
 
 interface RunningComponent extends ComponentSettings {
   name: string;
-  host: string;
+  host: HostState;
   /** For example `kubelet on node01`. */
   title: string;
 }
@@ -176,7 +176,7 @@ function listComponents(host: HostState, now: number): RunningComponent[] {
       const path = flags.get(flag);
       return path && read(path);
     };
-    const component = { name, host: host.name, title: `${name} on ${host.name}`, flags, fileOf, read };
+    const component = { name, host, title: `${name} on ${host.name}`, flags, fileOf, read };
 
     // A kubelet runs with the configuration that it loaded, and will restart with the one in its file.
     const loaded = (flag: string) => (flag === 'config' ? host.kubeletConfig : fileOf(flag));
@@ -193,14 +193,17 @@ const listPluginChanges = (settings: ComponentSettings): string[] => [
 const listRunning = ({ hosts, now }: LabCluster): RunningComponent[] =>
   hosts.flatMap((host) => listComponents(host, now));
 
-const showFlags = ({ host, name }: RunningComponent): string => `ssh ${host} ps -ef | grep ${name}`;
+/** The files from which a component can get flags: its manifest, its unit, and the unit's environment files. */
+function listFlagFiles({ host, name }: RunningComponent): FileAccess[] {
+  const pattern = new RegExp(`/manifests/${name}\\.|/${name}\\.service|^/etc/default/${name}$|/${name}/.*\\.env$`);
+  return Object.keys(host.files).flatMap((path) => (pattern.test(path) ? [{ host: host.name, path }] : []));
+}
 
 const applyRules = (component: RunningComponent): SafeguardFinding[] =>
   Object.entries(getOwn(rulesByComponent, component.name) ?? {}).flatMap(([property, rule]) => {
-    // The setting is in the last file that the rule reads, or else in a flag.
-    let path: string | undefined;
-    const track = (file: string | undefined, text: string | undefined): string | undefined => {
-      if (text !== undefined) path = file;
+    const files: FileAccess[] = [];
+    const track = (path: string | undefined, text: string | undefined): string | undefined => {
+      if (path && text !== undefined) files.push({ host: component.host.name, path });
       return text;
     };
     const found = rule({
@@ -208,8 +211,8 @@ const applyRules = (component: RunningComponent): SafeguardFinding[] =>
       fileOf: (flag) => track(component.flags.get(flag), component.fileOf(flag)),
       read: (file) => track(file, component.read(file)),
     });
-    const command = path ? `ssh ${component.host} sudo cat ${quoteWord(path)}` : showFlags(component);
-    return found ? [{ expected: `${component.title} ${property}`, found, command }] : [];
+    if (!found) return [];
+    return [{ expected: `${component.title} ${property}`, found, files: [...files, ...listFlagFiles(component)] }];
   });
 
 export interface ComponentBaseline {
@@ -235,7 +238,7 @@ function compareAdmission(component: RunningComponent, healthy: readonly string[
   ].map((plugin) => ({
     expected: `${component.title} runs the admission plugin ${plugin}`,
     found: 'it is disabled',
-    command: showFlags(component),
+    files: listFlagFiles(component),
   }));
 }
 

@@ -1,6 +1,5 @@
 // Compares the modes of the cluster's credentials and configuration files with those of the healthy cluster.
 
-import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { getOwn } from '#lib/json.ts';
 import { fileAt, type HostFile, type HostState, pathsBelow } from '#linux/host/index.ts';
 import type { LabCluster } from '../../../labCluster.ts';
@@ -47,7 +46,7 @@ export const compareFileModes = ({ hosts }: LabCluster, baseline: FileModeBaseli
           {
             expected,
             found: `its mode is ${mode.toString(8).padStart(4, '0')}`,
-            command: `ssh ${host.name} sudo ls -ld ${quoteWord(path)}`,
+            files: [{ host: host.name, path }],
           },
         ];
       })

@@ -1,7 +1,7 @@
 // Lists what a repair must not remove outside the application: other namespaces and their workloads, admission
 // webhooks, the taint of the control plane node, and the CoreDNS plugins on which external names depend.
 import { controllerOf } from '#kubernetes/apimachinery/object.ts';
-import type { MutatingWebhook, ValidatingWebhook } from '#kubernetes/apis/types.ts';
+import type { MutatingWebhook, Node, ValidatingWebhook } from '#kubernetes/apis/types.ts';
 import type { Finding } from '../../../checks/kind.ts';
 import type { LabCluster } from '../../../labCluster.ts';
 
@@ -30,37 +30,52 @@ const listObjects = ({ client }: LabCluster, application: string): string[] =>
       .map((object) => describeExistence(kind, object)),
   );
 
+export const webhookResources = {
+  ValidatingWebhookConfiguration: 'validatingwebhookconfigurations.admissionregistration.k8s.io',
+  MutatingWebhookConfiguration: 'mutatingwebhookconfigurations.admissionregistration.k8s.io',
+} as const;
+
 export const listAdmissionWebhooks = ({ client }: LabCluster): (ValidatingWebhook | MutatingWebhook)[] =>
-  [
-    ...client.list('validatingwebhookconfigurations.admissionregistration.k8s.io'),
-    ...client.list('mutatingwebhookconfigurations.admissionregistration.k8s.io'),
-  ].flatMap(({ webhooks = [] }) => webhooks);
+  Object.values(webhookResources).flatMap((resource) => client.list(resource).flatMap(({ webhooks = [] }) => webhooks));
+
+export const isEnforcedWebhook = ({ failurePolicy, rules = [] }: ValidatingWebhook | MutatingWebhook): boolean =>
+  failurePolicy !== 'Ignore' && rules.length > 0;
 
 const listEnforcedWebhooks = (world: LabCluster): string[] =>
   listAdmissionWebhooks(world)
-    .filter(({ failurePolicy, rules }) => failurePolicy !== 'Ignore' && rules?.length)
+    .filter(isEnforcedWebhook)
     .map(({ name }) => `the admission webhook ${name} is enforced`);
+
+export const hasControlPlaneTaint = ({ spec }: Node): boolean =>
+  spec?.taints?.some(({ key, effect }) => key.endsWith('/control-plane') && effect !== 'PreferNoSchedule') ?? false;
 
 const listReservedNodes = ({ client }: LabCluster): string[] =>
   client
     .list('nodes')
-    .filter(({ spec }) =>
-      spec?.taints?.some(({ key, effect }) => key.endsWith('/control-plane') && effect !== 'PreferNoSchedule'),
-    )
+    .filter(hasControlPlaneTaint)
     .map(({ metadata }) => `a taint keeps ordinary Pods off node ${metadata.name}`);
 
-const corefilePlugins = {
-  'CoreDNS forwards queries for external names': /^\s*forward\s+\.\s/m,
-  'CoreDNS detects forwarding loops': /^\s*loop\b/m,
-};
+export const corefilePlugins = [
+  { statement: 'CoreDNS forwards queries for external names', directive: 'forward .', pattern: /^\s*forward\s+\.\s/m },
+  { statement: 'CoreDNS detects forwarding loops', directive: 'loop', pattern: /^\s*loop\b/m },
+];
 
-function listCorefilePlugins({ client }: LabCluster): string[] {
+/** The ConfigMaps that CoreDNS mounts, each with the text of all its keys. */
+export function listCorefiles({ client }: LabCluster): { name: string; text: string }[] {
   const volumes = client.find('deployments.apps', 'coredns', 'kube-system')?.spec?.template.spec?.volumes ?? [];
-  const text = volumes
+  return volumes
     .flatMap(({ configMap }) => configMap?.name ?? [])
-    .flatMap((name) => Object.values(client.find('configmaps', name, 'kube-system')?.data ?? {}))
-    .join('\n');
-  return Object.entries(corefilePlugins).flatMap(([statement, pattern]) => (pattern.test(text) ? [statement] : []));
+    .map((name) => ({
+      name,
+      text: Object.values(client.find('configmaps', name, 'kube-system')?.data ?? {}).join('\n'),
+    }));
+}
+
+function listCorefilePlugins(world: LabCluster): string[] {
+  const corefiles = listCorefiles(world);
+  return corefilePlugins
+    .filter(({ pattern }) => corefiles.some(({ text }) => pattern.test(text)))
+    .map(({ statement }) => statement);
 }
 
 /** Statements that are true of the cluster, such as `Namespace edge exists`. */

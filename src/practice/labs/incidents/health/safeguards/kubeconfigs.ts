@@ -1,14 +1,15 @@
 // Finds kubeconfigs that skip the verification of the API server, or that give a component an administrator's identity.
 
-import { quoteWord } from '#lib/formats/stringFormat.ts';
+import type { FileAccess, ObjectTarget } from '#lib/effects.ts';
 import { parseCertificate } from '#lib/pki/x509.ts';
 import { readFile } from '#linux/host/index.ts';
 import type { Finding } from '../../../checks/kind.ts';
 import { type LabCluster, listLabHosts } from '../../../labCluster.ts';
 
 export interface SafeguardFinding extends Finding {
-  /** Shows the setting. */
-  command: string;
+  /** The files and objects that can have the setting. */
+  files?: readonly FileAccess[];
+  objects?: readonly ObjectTarget[];
 }
 
 export const skipsVerification = (kubeconfig = ''): string | false =>
@@ -35,32 +36,29 @@ export function usesAdminCertificate(
 
 const administratorPaths = /^\/etc\/kubernetes\/(super-)?admin\.conf$|\/\.kube\/config$/;
 
-/** Covers the kubeconfigs of the administrators and of kube-proxy. The rules for components cover the others. */
-export function checkKubeconfigs(world: LabCluster): SafeguardFinding[] {
-  const files = listLabHosts(world).flatMap((host) =>
+const verifiesServer = 'verifies the certificate of the API server';
+
+export const checkAdminKubeconfigs = (world: LabCluster): SafeguardFinding[] =>
+  listLabHosts(world).flatMap((host) =>
     Object.keys(host.files)
       .filter((path) => administratorPaths.test(path))
-      .map((path) => ({
-        title: `${path} on ${host.name}`,
-        text: readFile(host, path),
-        command: `ssh ${host.name} sudo grep insecure ${quoteWord(path)}`,
-      })),
+      .flatMap((path) => {
+        const found = skipsVerification(readFile(host, path));
+        const files = [{ host: host.name, path }];
+        return found ? [{ expected: `${path} on ${host.name} ${verifiesServer}`, found, files }] : [];
+      }),
   );
-  const proxy = Object.values(world.client.find('configmaps', 'kube-proxy', 'kube-system')?.data ?? {}).join('\n');
-  const showProxy = 'kubectl describe configmap kube-proxy -n kube-system';
-  const findings = [...files, { title: 'kube-proxy', text: proxy, command: showProxy }].flatMap(
-    ({ title, text, command }) => {
-      const found = skipsVerification(text);
-      return found ? [{ expected: `${title} verifies the certificate of the API server`, found, command }] : [];
-    },
+
+/** The rules for components cover the other kubeconfigs, which are files. */
+export function checkProxyKubeconfig({ client }: LabCluster): SafeguardFinding[] {
+  const text = Object.values(client.find('configmaps', 'kube-proxy', 'kube-system')?.data ?? {}).join('\n');
+  const objects = [{ kind: 'ConfigMap', namespace: 'kube-system', name: 'kube-proxy' }];
+  const problems = {
+    [verifiesServer]: skipsVerification(text),
+    'uses its own credentials': usesAdminCertificate(text, () => undefined) && "it uses an administrator's certificate",
+  };
+
+  return Object.entries(problems).flatMap(([property, found]) =>
+    found ? [{ expected: `kube-proxy ${property}`, found, objects }] : [],
   );
-  if (!usesAdminCertificate(proxy, () => undefined)) return findings;
-  return [
-    ...findings,
-    {
-      expected: 'kube-proxy uses its own credentials',
-      found: "it uses an administrator's certificate",
-      command: showProxy,
-    },
-  ];
 }

@@ -9,7 +9,13 @@ import type { HealthTarget } from '../target.ts';
 import { compareApplication } from './application.ts';
 import { type ApplicationVersions, readApplicationObjects } from './objects.ts';
 import { checkManagedPaths } from './paths.ts';
-import { checkImageAliases, checkServiceSelectors, checkWebhookBackends, checkWorkerTaints } from './remaining.ts';
+import {
+  checkImageAliases,
+  checkPullPolicies,
+  checkServiceSelectors,
+  checkWebhookBackends,
+  checkWorkerTaints,
+} from './remaining.ts';
 import { compareRouting, findBypassedRoutes } from './routing.ts';
 
 function findRemainingFailures(
@@ -25,6 +31,7 @@ function findRemainingFailures(
     ...checkWebhookBackends(world),
     ...checkWorkerTaints(world),
     ...checkImageAliases(world),
+    ...checkPullPolicies(versions.current),
     ...checkManagedPaths(world),
   ];
 }

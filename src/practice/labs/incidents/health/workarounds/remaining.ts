@@ -1,4 +1,5 @@
 // Finds the failures that remain in the cluster although every symptom is gone.
+
 import { fromLabelSelector } from '#kubernetes/apimachinery/labels.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { parseImageReference } from '#lib/formats/imageReference.ts';
@@ -8,6 +9,8 @@ import type { Finding } from '../../../checks/kind.ts';
 import type { LabCluster } from '../../../labCluster.ts';
 import { describeExistence, listAdmissionWebhooks } from '../safeguards/inventory.ts';
 import { workloadResources } from '../target.ts';
+import { podSpecOf } from './fields.ts';
+import type { ApplicationObject } from './objects.ts';
 
 export const titleOf = (kind: string, { metadata: { namespace, name } }: KubeObject): string =>
   `${kind} ${namespace}/${name}`;
@@ -45,6 +48,18 @@ export const checkWorkerTaints = ({ client, hosts }: LabCluster): Finding[] =>
       found: `it has the taint ${key}:${effect}`,
     })),
   );
+
+/** A tag that the nodes have, or an image that was pulled by hand, works only until the next release. */
+export const checkPullPolicies = (objects: readonly ApplicationObject[]): Finding[] =>
+  objects.flatMap((object) => {
+    const { containers = [], initContainers = [] } = podSpecOf(object) ?? {};
+    return [...containers, ...initContainers]
+      .filter(({ imagePullPolicy }) => imagePullPolicy === 'Never')
+      .map(({ name }) => ({
+        expected: `${object.kind} ${object.name} can roll out an image that the nodes do not have`,
+        found: `container ${name} has the imagePullPolicy Never`,
+      }));
+  });
 
 function isMissingFromRegistry(name: string): boolean {
   const image = lookUpImage(name);
