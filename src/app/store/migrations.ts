@@ -10,6 +10,7 @@ import type { Lab } from '#practice/labs/index.ts';
 import { upgradeLegacyProgress } from '#practice/progress/index.ts';
 import { oldestSaveFormat, type SaveOrigin } from './format.ts';
 import { listMigrationsToFormat14 } from './format14/index.ts';
+import { listMigrationsToFormat15 } from './format15/index.ts';
 import type { Migration, SavedKinds } from './savedKinds.ts';
 import { keepRulesOfTask, readRecordedTask } from './savedTask.ts';
 
@@ -53,6 +54,7 @@ export const migrationSteps = (): readonly (Migration | readonly Migration[])[] 
   // A test can be `untouched` or await its diagnosis, and a task names its `passages` and `symptoms`.
   {},
   listMigrationsToFormat14(),
+  listMigrationsToFormat15(),
 ];
 
 export const migrateSaved = <Kind extends keyof SavedKinds>(

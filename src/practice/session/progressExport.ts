@@ -8,12 +8,13 @@ import {
   type UserProgress,
   upgradeLegacyProgress,
   upgradeProgressToFormat14,
+  upgradeProgressToFormat15,
   validateProgress,
 } from '../progress/index.ts';
 import { SessionError } from './sessionStore.ts';
 
-/** Export formats 4 and 13 correspond to save formats 6 and 14. The others only added optional fields. */
-const exportFormatVersion = 13;
+/** Export formats 4, 13 and 14 correspond to save formats 6, 14 and 15. The others only added optional fields. */
+const exportFormatVersion = 14;
 
 const sortKeys = (value: unknown): UserProgress => JSON.parse(toCanonicalJson(value));
 
@@ -69,7 +70,9 @@ export function parseProgressExport(text: string, name: string): UserProgress {
   const fault = validateProgress(file.progress);
   if (fault) throw new SessionError(`Cannot import ${name}: it contains invalid data (${fault}).`);
 
-  const saved = normalizeProgress(file.progress as Partial<UserProgress>);
-  const progress = file.format < 4 ? upgradeLegacyProgress(saved) : saved;
-  return file.format < 13 ? upgradeProgressToFormat14(progress) : progress;
+  let progress = normalizeProgress(file.progress as Partial<UserProgress>);
+  if (file.format < 4) progress = upgradeLegacyProgress(progress);
+  if (file.format < 13) progress = upgradeProgressToFormat14(progress);
+  if (file.format < 14) progress = upgradeProgressToFormat15(progress);
+  return progress;
 }

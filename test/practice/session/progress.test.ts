@@ -321,8 +321,8 @@ describe('export and import', () => {
     ],
     [
       'of a later version',
-      (text) => text.replace('"format": 13', '"format": 14'),
-      'Cannot import p.json: it was exported by a newer version of cka-lab (format 14; this version supports formats 1 to 13).',
+      (text) => text.replace('"format": 14', '"format": 15'),
+      'Cannot import p.json: it was exported by a newer version of cka-lab (format 15; this version supports formats 1 to 14).',
     ],
   ])('rejects a file that was %s with a one-line error', (_, change, line) => {
     recordAttempts(attempt('ts-1', 3));

@@ -1,5 +1,5 @@
-// The step from save format 13 to 14. To extend it, add a file to this directory and a line to the list. A conversion of
-// the progress goes into practice/progress/migrations/format14.ts instead, so that it also applies to an import.
+// The step from save format 13 to 14.
+
 import { mapValues } from '#lib/json.ts';
 import { upgradeProgressToFormat14 } from '#practice/progress/index.ts';
 import type { Migration } from '../savedKinds.ts';
