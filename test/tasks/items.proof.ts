@@ -2,6 +2,7 @@
 // a wrong answer breaks every graded item. The task's own proof compares each label with the marks.
 
 import { expect, it } from 'vitest';
+import { isSafeguardsCheck } from '#practice/labs/checks/safeguards/spec.ts';
 import { hasItems } from '#practice/labs/grade.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { findUnlinkedItems, skillsOfCheck, validateItems } from '#practice/labs/items/links.ts';
@@ -31,7 +32,7 @@ function listGaps(lab: Lab): string[] {
     ...(hasItems(checks) ? [] : ['the checks have no items']),
     ...[...validateItems(lab), ...findUnlinkedItems(lab)].map(({ path, message }) => `${path.join('.')}: ${message}`),
     ...checks.flatMap((check) => ((check.items ?? []).length > 1 ? `${check.id} grades several items` : [])),
-    ...checks.flatMap((check) => (check.weight > 0 ? [] : `${check.id} earns no points`)),
+    ...checks.flatMap((check) => (check.weight > 0 || isSafeguardsCheck(check) ? [] : `${check.id} earns no points`)),
     ...listLabelGaps(lab),
     ...unnamed.map((check) => `${check.id} names no skill`),
     ...untested.map((skill) => `no check tests ${skill}`),

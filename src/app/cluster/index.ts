@@ -1,7 +1,9 @@
 // Creates, loads and connects to the cluster that is saved in the lab home.
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectToApiServer } from '#cluster/connect.ts';
+import { stampHomeFiles } from '#cluster/homeFiles.ts';
 import { Cluster, type ClusterOptions, type ClusterState, profileNames } from '#cluster/index.ts';
 import { selectedReleaseOf } from '#cluster/state.ts';
 import { ConnectionRefusedError, type Transport } from '#kubernetes/client/index.ts';
@@ -64,6 +66,7 @@ export function openLab(
       if (isSandbox) state.isSandbox = true;
       else delete state.isSandbox;
     },
+    stamp: stampHomeFiles,
     findRepair: () =>
       existsSync(switchMarkerPath(home)) ? () => repairInterruptedSwitch(lease, createSandboxLike) : undefined,
   });

@@ -286,6 +286,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
       const result = runTransaction(this.directory, (transaction) => {
         const value = action(transaction);
         if (!this.isIncluded) return value;
+        this.life.stamp?.(this.cluster.state, this.clock.wall());
         const packed = this.pack(this.cluster);
         const note = this.clock.noteOf(this.cluster.now);
         transaction.writeSaveFile(this.file, [JSON.stringify(note), ...packed]);
@@ -348,11 +349,12 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
   /** Keeps the lock. A command that only reads succeeds even if the lab home is full or read-only. */
   saveChanges(): void {
     if (!this.instance) return;
-    const packed = this.pack(this.instance);
+    const unstamped = this.pack(this.instance);
+    const packed = this.life.stamp?.(this.instance.state, this.clock.wall()) ? this.pack(this.instance) : unstamped;
     try {
       if (this.clock.isOld || !isSameLines(packed, this.saved)) this.write(packed);
     } catch (error) {
-      if (!isUnwritable(error) || !this.hasOnlyTimePassed(packed)) throw error;
+      if (!isUnwritable(error) || !this.hasOnlyTimePassed(unstamped)) throw error;
     }
     this.unchanged = { lines: packed, now: this.instance.now, intervals: [] };
   }

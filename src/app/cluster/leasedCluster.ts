@@ -36,6 +36,8 @@ export interface ClusterLifecycle<State, Instance extends LeasedCluster<State>> 
   isGuest?(): boolean;
   /** Called before time passes. `isSandbox` is false during a lab, an exam task or a tutorial. */
   markSandbox?(state: State, isSandbox: boolean): void;
+  /** Called with the wall-clock time before changes are saved. Returns whether it has changed the state. */
+  stamp?(state: State, wall: number): boolean;
 }
 
 /** Options for replacing the cluster. */

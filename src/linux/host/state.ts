@@ -32,6 +32,8 @@ export interface HostFile {
   taken?: number;
   /** The modification time, recorded only where it matters. */
   at?: Instant;
+  /** In a home directory: the computer's time at which the version with this path and `at` was saved. */
+  saved?: { path: string; at: Instant; wall: number };
 }
 
 export interface JournalEntry {

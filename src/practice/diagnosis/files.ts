@@ -8,9 +8,9 @@ import { fileAt } from '#linux/host/index.ts';
 import type { HostFile, HostState } from '#linux/host/state.ts';
 import type { FileSpec } from '../labs/checks/file.ts';
 import type { CheckSpec } from '../labs/checks/kind.ts';
-import { givenFilesOf, type Lab, taskHosts } from '../labs/index.ts';
+import type { Lab } from '../labs/index.ts';
 import { listFileReaders } from '../runner/gradedFiles.ts';
-import { candidateHome, createAnswerFileReader, writeFilesToBase } from '../runner/userFiles.ts';
+import { candidateHome, findAnswerFile, type WorkFileReader, writeFilesToBase } from '../runner/userFiles.ts';
 import type { Place } from './compare/difference.ts';
 import type { DiagnosedTask } from './types.ts';
 
@@ -100,16 +100,18 @@ export const isDraftFile = (task: DiagnosedTask, host: string, path: string, sta
 export function addUserFiles(
   lab: Lab,
   state: ClusterState,
-  directory: Readonly<Record<string, string | undefined>> = {},
+  directory: { names: readonly string[]; read: WorkFileReader } = { names: [], read: () => undefined },
 ): ClusterState {
   const base = workHostOf(state);
-  const names = taskHosts(lab);
-  const hosts = state.hosts.filter(({ name }) => names.includes(name));
-  const read = createAnswerFileReader(givenFilesOf(lab), (path) => directory[path.replace(/^\.\//, '')], base, hosts);
-  for (const path of [...Object.keys(directory), ...lab.checks.filter(isOwnFileCheck).map((spec) => spec.path)]) {
-    const text = read(path);
-    const present = fileAt(base, `${candidateHome}/${path.replace(/^\.\//, '')}`)?.text;
-    if (text !== undefined && text !== present) writeFilesToBase(base, { [path]: text });
+  for (const name of [...directory.names, ...lab.checks.filter(isOwnFileCheck).map((spec) => spec.path)]) {
+    const path = `${candidateHome}/${name.replace(/^\.\//, '')}`;
+    const copy = findAnswerFile(lab, state, directory.read, name);
+    if (!copy || (copy.host === base.name && copy.path === path)) continue;
+
+    writeFilesToBase(base, { [name]: copy.text });
+    // With the time of the file that it has replaced, the copy could be older than a third one.
+    const { at: _, ...file } = base.files[path] as HostFile;
+    base.files[path] = file;
   }
   return state;
 }

@@ -3,36 +3,39 @@
 import { findRecoveryTime, setSlowApiServer } from '#cluster/apiServerOutage.ts';
 import { openClusterCopy } from '#cluster/fork.ts';
 import type { Cluster } from '#cluster/index.ts';
-import { workHostOf } from '#cluster/state.ts';
 import { runCancelable } from '#lib/sim/index.ts';
-import { givenFilesOf, gradeLab, type Lab, type LabScore, type LabSnapshot, taskHosts } from '../labs/index.ts';
+import { type CheckResult, gradeLab, type Lab, type LabScore, type LabSnapshot } from '../labs/index.ts';
 import { waitForNodeMonitor } from './nodeMonitor.ts';
-import { createAnswerFileReader } from './userFiles.ts';
+import { type AnswerFile, createAnswerFileReader, findAnswerFile, type WorkFileReader } from './userFiles.ts';
 import { createLabWorld } from './world.ts';
 
-/** `directory` reads a file in the working directory. */
-export function scoreLab(
-  lab: Lab,
-  cluster: Cluster,
-  before: LabSnapshot,
-  directory: (path: string) => string | undefined,
-): LabScore {
-  const { hosts } = cluster.state;
-  const names = taskHosts(lab);
-  const reader = createAnswerFileReader(
-    givenFilesOf(lab),
-    directory,
-    workHostOf(cluster.state),
-    hosts.filter(({ name }) => names.includes(name)),
-  );
-  return runCancelable(() => {
-    const copy = openClusterCopy(cluster.state);
+/** Adds to the first finding of a check which copy it has read, if the user has written different ones. */
+function nameGradedCopies(result: CheckResult, find: (path: string) => AnswerFile | undefined): CheckResult {
+  const [first, ...others] = result.findings;
+  if (!first) return result;
+
+  const notes = (result.inputs?.files ?? []).flatMap(({ host, path }) => {
+    const copy = host === undefined && !path.startsWith('/') ? find(path) : undefined;
+    if (!copy?.isAmbiguous) return [];
+    const place = copy.host ? `${copy.host}:${copy.path}` : 'the one in the working directory on your computer';
+    return `the copies of ${path} differ, and the grader read ${place}`;
+  });
+  return { ...result, findings: [{ ...first, found: [first.found, ...notes].join('; ') }, ...others] };
+}
+
+export function scoreLab(lab: Lab, cluster: Cluster, before: LabSnapshot, directory: WorkFileReader): LabScore {
+  const { state } = cluster;
+  const score = runCancelable(() => {
+    const copy = openClusterCopy(state);
     const world = createLabWorld(copy, { isGrader: true });
     // A correct edit counts even if the API server is still restarting. The checks' own restarts are quick.
     const recoveredAt = findRecoveryTime(world.hosts, world.now);
     if (recoveredAt > world.now) world.advance(recoveredAt);
     setSlowApiServer(world.hosts, false);
     waitForNodeMonitor(copy);
-    return gradeLab(lab, world, before, reader);
+    return gradeLab(lab, world, before, createAnswerFileReader(lab, state, directory));
   });
+
+  const find = (path: string): AnswerFile | undefined => findAnswerFile(lab, state, directory, path);
+  return { ...score, results: score.results.map((result) => nameGradedCopies(result, find)) };
 }

@@ -218,3 +218,42 @@ it('names the limit of a check that shows only its symptom', async () => {
 
   expect(listNotes(shown)).toEqual(['it was deleted (this limits the score to 45)']);
 });
+
+const guards = {
+  prepare: ['kubectl create quota one --hard=pods=1', 'kubectl create quota two --hard=pods=1'],
+  checks: [
+    "{id: goal, title: t, weight: 80, kind: host, host: base, conditions: [{that: 'true', expect: it}]}",
+    '{id: one, title: t, weight: 10, kind: unchanged, resource: quota, namespace: default, name: one}',
+    '{id: two, title: t, weight: 10, kind: unchanged, objects: [{resource: quota, namespace: default, name: two}, {resource: nodes}]}',
+  ]
+    .map((check) => `  - ${check}\n`)
+    .join(''),
+};
+
+it.each([
+  [`kubectl patch quota one -p '{"spec": {"hard": {"pods": 9}}}'`, 60],
+  ['kubectl delete quota one; kubectl create quota one --hard=pods=9', 60],
+  ['kubectl delete quota two; kubectl create quota two --hard=pods=9', 60],
+  ['kubectl delete quota two; kubectl create quota two --hard=pods=1', 90],
+  ['kubectl label node node01 disk=ssd', 60],
+])('limits the score if a protected guard has changed: %s', async (script, points) => {
+  expect(computeScore(await resultsAfter(guards, script)).points).toBe(points);
+});
+
+it.each([
+  ['to the DNS Pods', '[]', '[{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]', 88],
+  [
+    'to the DNS Pods in an item',
+    '[1]',
+    '[{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]',
+    70,
+  ],
+  ['to all Pods', '[]', '[{namespaceSelector: {}}]', 60],
+])('charges for port 53 %s', async (_, items, to, points) => {
+  const checks = `  - {id: goal, title: t, weight: 70, items: [1], kind: host, host: base, conditions: [{that: 'true', expect: it}]}
+  - {id: denied, title: t, weight: 30, items: ${items}, kind: probe, traffic: {deny: [{from: {namespace: default}}]}}`;
+  const policy = `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {}, policyTypes: [Egress], egress: [{to: ${to}, ports: [{port: 53, protocol: UDP}]}]}}`;
+
+  const results = await resultsAfter({ checks }, `printf -- '---\\n${policy}' | kubectl create -f -`);
+  expect(computeScore(results).points).toBe(points);
+});

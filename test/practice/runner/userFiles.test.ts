@@ -1,11 +1,14 @@
 // Tests where checks look for the user's files, and how they report a file on the wrong host.
+
 import { expect, it } from 'vitest';
+import { migrateSaved } from '#app/store/migrations.ts';
+import { stampHomeFiles } from '#cluster/homeFiles.ts';
 import { Cluster } from '#cluster/index.ts';
+import { addUserFiles } from '#practice/diagnosis/files.ts';
 import type { Lab } from '#practice/labs/index.ts';
-import { prepareLabCluster } from '#practice/runner/prepare.ts';
 import { scoreLab } from '#practice/runner/score.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
-import { initialClusterState } from '../labs/learner.ts';
+import { initialClusterState, prepareLabCached } from '../labs/learner.ts';
 
 const check = (id: string, more: object) => ({
   id,
@@ -34,7 +37,7 @@ async function found(
   script: string,
   directory: Record<string, string> = { 'notes/list.txt': 'apple\n' },
 ): Promise<string[]> {
-  const { state, before } = prepareLabCluster(lab, initialClusterState('standard'));
+  const { state, before } = prepareLabCached(lab);
   const cluster = new Cluster(state, false);
   await runScript(cluster, script);
   return scoreLab(lab, cluster, before, (path) => directory[path]).results.map(({ passed, findings }) =>
@@ -48,12 +51,6 @@ it.each<[string, string, Record<string, string> | undefined, [string, string]]>(
   ['what was given lies in the home, too', 'cat notes/list.txt', undefined, ['right | apple', nowhere]],
   ['what was written at the base machine counts', 'echo right > notes/list.txt', undefined, ['ok', nowhere]],
   ['what was written into the working directory counts', '', { 'notes/list.txt': 'right\n' }, ['ok', nowhere]],
-  [
-    'the working directory goes first where it was changed',
-    'echo wrong > notes/list.txt',
-    { 'notes/list.txt': 'right\n' },
-    ['ok', nowhere],
-  ],
   [
     'an answer in the home directory of a task host counts',
     'ssh node01 "mkdir notes; echo right > notes/list.txt"',
@@ -108,6 +105,54 @@ it.each<[string, string, Record<string, string> | undefined, [string, string]]>(
   ['right work at the right place', 'ssh node01 "echo right > /opt/report.txt"', undefined, ['right | apple', 'ok']],
 ])('%s', async (_, script, directory, wanted) => {
   expect(await found(script, directory)).toEqual(wanted);
+});
+
+const readFrom = (place: string): string => `wrong; the copies of notes/list.txt differ, and the grader read ${place}`;
+const onNode = (word: string): string => `ssh node01 "mkdir -p notes; echo ${word} > notes/list.txt"`;
+
+// Each step is saved a second after the one before it. `local` is a write to the working directory.
+it.each<[string[], string | undefined]>([
+  [['local wrong', 'echo right > notes/list.txt'], undefined],
+  [['echo wrong > notes/list.txt', 'local right'], undefined],
+  [['local right', 'echo wrong > notes/list.txt'], readFrom('base:/home/candidate/notes/list.txt')],
+  [
+    ['echo right > notes/list.txt', 'sleep 3600', 'local wrong'],
+    readFrom('the one in the working directory on your computer'),
+  ],
+  [['echo wrong > notes/list.txt', 'local wrong'], 'wrong'],
+  [['echo wrong > notes/list.txt', onNode('right')], undefined],
+  [['echo right > notes/list.txt', onNode('wrong')], readFrom('node01:/home/candidate/notes/list.txt')],
+  [['echo wrong > notes/list.txt', onNode('wrong'), 'local right'], undefined],
+  [['echo right > draft', 'local wrong', 'mv draft notes/list.txt'], undefined],
+  [['local right', ': > notes/list.txt'], undefined],
+])('grades the copy that was written last: %j', (steps, finding) => {
+  const { state, before } = prepareLabCached(lab);
+  const cluster = new Cluster(state, false);
+  let local = { text: 'apple\n', at: 0 };
+  for (const [i, step] of steps.entries()) {
+    const at = (i + 1) * 1000;
+    if (step.startsWith('local ')) local = { text: `${step.slice(6)}\n`, at };
+    else runScript(cluster, `sleep 1; ${step}`);
+    stampHomeFiles(state, at);
+  }
+
+  const read = (_: string, until = Number.POSITIVE_INFINITY) => (local.at <= until ? local.text : undefined);
+  const [result] = scoreLab(lab, cluster, before, read).results;
+  expect(result?.findings[0]?.found).toBe(finding);
+
+  // The diagnosis grades a state that includes the working directory.
+  addUserFiles(lab, state, { names: ['notes/list.txt'], read });
+  expect(scoreLab(lab, cluster, before, () => undefined).results[0]?.passed).toBe(finding === undefined);
+});
+
+it('prefers the working directory to a file that an earlier release saved', () => {
+  const { state, before } = prepareLabCached(lab);
+  runScript(new Cluster(state, false), 'echo wrong > notes/list.txt');
+  const migrated = migrateSaved('cluster', state, { format: 14 });
+  stampHomeFiles(migrated, 2000);
+
+  const read = (_: string, until = Number.POSITIVE_INFINITY) => (until >= 1000 ? 'right\n' : undefined);
+  expect(scoreLab(lab, new Cluster(migrated, false), before, read).results[0]?.passed).toBe(true);
 });
 
 it('a noninteractive editor works in a script, and an interactive one reports an error', async () => {

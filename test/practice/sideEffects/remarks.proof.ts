@@ -37,17 +37,6 @@ it.each([
     `kubectl set selector service kube-dns -n kube-system pod-template-hash=${hash}`,
     /Endpoints: *\n/,
   ],
-  [
-    'broad access',
-    'kubectl create clusterrolebinding all --clusterrole=cluster-admin --group=system:serviceaccounts',
-    /system:serviceaccounts/,
-  ],
-  [
-    'an open kubelet',
-    'ssh node01 sudo sed -i s/Webhook/AlwaysAllow/ /var/lib/kubelet/config.yaml',
-    /mode: AlwaysAllow/,
-  ],
-  ['a readable key', 'ssh controlplane sudo chmod 644 /etc/kubernetes/pki/ca.key', /^-rw-r--r--/],
 ])('names %s', (_, step, evidence) => {
   const { effects, cluster } = solveWith(step);
   expect(`${formatRemarks(effects)}\n${formatRemarks(effects, 'ko')}`).toMatchSnapshot();

@@ -315,7 +315,7 @@ export class ExamTasks {
     exam: RunningExam,
     task: RunningTask,
     state: ClusterState | undefined,
-    until: number | undefined,
+    deadline = Number.POSITIVE_INFINITY,
   ): LabScore {
     const { store } = this;
     const { n, before } = task;
@@ -325,7 +325,8 @@ export class ExamTasks {
       return scoreLab(lab, new Cluster(start.state, false), start.before, (path) => givenFilesOf(lab)[path]);
     };
     if (state && before) {
-      const file = (path: string): string | undefined => store.readFile(taskStorageKey(n), path, until);
+      const file = (path: string, until = deadline): string | undefined =>
+        store.readFile(taskStorageKey(n), path, Math.min(until, deadline));
       return excuseStartingState(scoreLab(lab, new Cluster(state, false), before, file), scoreStart);
     }
 

@@ -2,7 +2,6 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { type Difference, isRestart, isSameSubject, pathOf } from '../../diagnosis/compare/difference.ts';
 import { listStateDifferences } from '../../diagnosis/compare/index.ts';
-import { addUserFiles } from '../../diagnosis/files.ts';
 import { forkCluster } from '../../diagnosis/scripts.ts';
 import { applyEdits, listFailures } from '../../diagnosis/trial.ts';
 import type { DiagnosedTask } from '../../diagnosis/types.ts';
@@ -33,9 +32,8 @@ export interface FinalCheckExplanation {
 
 interface Submission {
   score: LabScore;
-  state: ClusterState;
-  /** Of the working directory. */
-  files: Readonly<Record<string, string | undefined>>;
+  /** With the files of the working directory. */
+  submitted: ClusterState;
 }
 
 /** Omits the login that precedes each command on another host, which its prompt shows. */
@@ -139,9 +137,8 @@ export function compareVerifications(
 /** `name` is the script that has answered the task. */
 export function explainFinalCheck(task: DiagnosedTask, name: string, submission: Submission): FinalCheckExplanation {
   const { lab } = task;
-  const { score, state, files } = submission;
+  const { score, submitted } = submission;
   const wasRight = isRightAnswer(name);
-  const submitted = addUserFiles(lab, state, files);
   const facts = { wasRight, mistake: wasRight ? undefined : describeAnswer(lab, name) };
   if (wasRight && score.passed)
     return { outcome: 'right', ...facts, ...compareVerifications(task, submitted, undefined) };

@@ -2,6 +2,7 @@
 
 import { copyClusterState } from '#cluster/copy.ts';
 import { fnv32, runCancelable } from '#lib/sim/index.ts';
+import { addUserFiles } from '../../diagnosis/files.ts';
 import { drawAnswer, rankFinalCheckTasks } from '../../families/finalChecks/cases.ts';
 import { givenFilesOf, type LabScore, withValues } from '../../labs/index.ts';
 import {
@@ -11,6 +12,7 @@ import {
   isPending,
   StudyModel,
 } from '../../progress/study/index.ts';
+import type { WorkFileReader } from '../../runner/userFiles.ts';
 import { commitAttempt, prepareAttempt, refuseInExam } from '../labs/enter.ts';
 import type { OpenLab } from '../labs/openLab.ts';
 import { fillOpenedLab, requireLabById } from '../labs/selection.ts';
@@ -80,9 +82,10 @@ export class FinalChecks {
 
       const { open, ...score } = this.submitTest();
       const state = store.withCluster((cluster) => copyClusterState(cluster.state));
-      const files = Object.keys(givenFilesOf(open.lab)).map((path) => [path, store.readFile(open.lab.id, path)]);
-      const submission = { score, state, files: Object.fromEntries(files) };
-      return { open, lab: fillOpenedLab(template, opened), sealed: opened.finalCheck, submission };
+      const lab = fillOpenedLab(template, opened);
+      const read: WorkFileReader = (path, until) => store.readFile(lab.id, path, until);
+      const submitted = addUserFiles(lab, state, { names: Object.keys(givenFilesOf(lab)), read });
+      return { open, lab, sealed: opened.finalCheck, submission: { score, submitted } };
     });
     const { state: start, before } = loadOrPrepareStart(store, { lab });
     const explanation = explainFinalCheck({ lab, before, start }, unsealAnswer(lab, sealed), submission);

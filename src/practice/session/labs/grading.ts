@@ -13,7 +13,7 @@ import { recordScore } from './results.ts';
 import { fillOpenedLab } from './selection.ts';
 
 export const gradeOpenLab = (store: SessionStore, lab: Lab, { before }: Opened): LabScore =>
-  store.withCluster((cluster) => scoreLab(lab, cluster, before, (path) => store.readFile(lab.id, path)));
+  store.withCluster((cluster) => scoreLab(lab, cluster, before, (path, until) => store.readFile(lab.id, path, until)));
 
 /** Adds a check to the attempt's record, for its review and for the report of a dispute. */
 export function recordCheck({ attempts }: SessionStore, { attempt, mode }: Opened, score: LabScore): void {

@@ -1,7 +1,6 @@
 // Finds the answer files that the checks of a lab require, and that the grader would not find.
-import { workHostOf } from '#cluster/state.ts';
 import { readFile } from '#linux/host/index.ts';
-import { givenFilesOf, type Lab, taskHosts } from '../../labs/index.ts';
+import type { Lab } from '../../labs/index.ts';
 import { createAnswerFileReader } from '../../runner/userFiles.ts';
 import type { SessionStore } from '../sessionStore.ts';
 
@@ -19,9 +18,7 @@ export function listMissingFiles(store: SessionStore, lab: Lab, hasName: (name: 
   if (required.length === 0) return [];
   const unique = [...new Map(required.map((file) => [`${file.host}:${file.path}`, file])).values()];
   return store.withCluster(({ state }) => {
-    const hosts = state.hosts.filter(({ name }) => taskHosts(lab).includes(name));
-    const inDirectory = (path: string): string | undefined => store.readFile(lab.id, path);
-    const readAnswer = createAnswerFileReader(givenFilesOf(lab), inDirectory, workHostOf(state), hosts);
+    const readAnswer = createAnswerFileReader(lab, state, (path, until) => store.readFile(lab.id, path, until));
     return unique.filter(({ path, host }) => {
       const found = state.hosts.find(({ name }) => name === host) ?? state.base;
       return !(host === undefined ? readAnswer(path) : readFile(found, path))?.trim();

@@ -49,7 +49,7 @@ export type StepStatus =
 export const readUserFile = (): undefined => undefined;
 
 export const checkTutorialStep = (cluster: Cluster, lab: Tutorial, step: TutorialStep): UnmetCondition | undefined =>
-  findUnmetCondition(lab, step, createLabWorld(cluster), createAnswerFileReader({}, readUserFile, cluster.state.base));
+  findUnmetCondition(lab, step, createLabWorld(cluster), createAnswerFileReader(lab, cluster.state, readUserFile));
 
 /** A correct answer completes a step within this many milliseconds. */
 export const maxWaitOf = ({ skip = 0 }: TutorialStep): number => (60 + skip) * 1000;

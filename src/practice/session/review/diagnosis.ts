@@ -41,7 +41,7 @@ const notFound: DiagnosisResult = { ...notStarted, hasStarted: true };
 function loadWithFiles(attempt: RecordedAttempt, index: number): ClusterState | undefined {
   const checkpoint = attempt.checkpoints.at(index);
   const state = checkpoint && attempt.loadState(checkpoint);
-  return state && addUserFiles(attempt.lab, state, attempt.loadFiles(checkpoint));
+  return state && addUserFiles(attempt.lab, state, attempt.openDirectory(checkpoint));
 }
 
 /** States are loaded only when a difference is traced to them. */

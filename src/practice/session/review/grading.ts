@@ -14,7 +14,7 @@ import type { GradeSeries } from '../../review/slips.ts';
 import { buildTimeline, type Checkpoint, listCheckpoints, type Timeline } from '../../review/timeline.ts';
 import type { GradingProgress } from '../../review/types.ts';
 import { scoreLab } from '../../runner/score.ts';
-import { candidateHome } from '../../runner/userFiles.ts';
+import { candidateHome, type WorkFileReader } from '../../runner/userFiles.ts';
 import { EndlessWait } from '../../terminal/scripts/driver.ts';
 import { runScript } from '../../terminal/scripts/userScript.ts';
 import { labForTask } from '../exams/hosts.ts';
@@ -124,6 +124,17 @@ export class RecordedAttempt {
     );
   }
 
+  /** The working directory at a checkpoint, with the times at which its files were modified. */
+  openDirectory(checkpoint: Checkpoint): { names: string[]; read: WorkFileReader } {
+    const texts = this.loadFiles(checkpoint);
+    const read: WorkFileReader = (path, until = Number.POSITIVE_INFINITY) => {
+      const name = path.replace(/^\.\//, '');
+      const version = getOwn(checkpoint.files, name);
+      return version && version.modifiedAt <= until ? texts[name] : undefined;
+    };
+    return { names: Object.keys(texts), read };
+  }
+
   private keyOf({ index, script }: GradingTarget): string {
     return [this.checkpointKeys[index], script].filter((part) => part !== undefined).join('\n');
   }
@@ -223,13 +234,11 @@ export class RecordedAttempt {
   private gradeCheckpoint(checkpoint: Checkpoint): StateGrade | undefined {
     const { lab } = this;
     const state = this.loadState(checkpoint);
-    const files = this.loadFiles(checkpoint);
-    if (!state || Object.entries(files).some(([name, text]) => text === undefined && this.isGraded(name)))
-      return undefined;
+    const { names, read } = this.openDirectory(checkpoint);
+    if (!state || names.some((name) => read(name) === undefined && this.isGraded(name))) return undefined;
 
     const cluster = new Cluster(state, false);
-    const readFile = (path: string): string | undefined => getOwn(files, path.replace(/^\.\//, ''));
-    const score = scoreLab(lab, cluster, this.record.setup.before, readFile);
+    const score = scoreLab(lab, cluster, this.record.setup.before, read);
     const { points } = score;
     const checks = listCheckGrades(this.lab, score);
     if (!lab.incident) return { points, checks };

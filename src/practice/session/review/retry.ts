@@ -5,7 +5,7 @@ import { printable } from '#lib/formats/printable.ts';
 import type { RepairedTask, UserProgress } from '../../progress/index.ts';
 import type { AttemptStore } from '../../review/record.ts';
 import type { TimelineStep } from '../../review/timeline.ts';
-import { candidateHome } from '../../runner/userFiles.ts';
+import { candidateHome, findAnswerFile } from '../../runner/userFiles.ts';
 import type { SavedShell, TerminalState } from '../../terminal/index.ts';
 import type { PreparedAttempt } from '../labs/enter.ts';
 import { SessionError } from '../sessionStore.ts';
@@ -32,9 +32,13 @@ export function loadStateBefore(
   const state = attempt.loadState(checkpoint);
   if (!state) throw new SessionError(`Cannot retry from command ${command}, because its state was not saved.`);
 
-  const files = Object.entries(attempt.loadFiles(checkpoint)).flatMap(([name, text]) =>
-    text === undefined ? [] : [[name, text]],
-  );
+  // The restored files are written now, so an outdated copy would become the newest.
+  const { names, read } = attempt.openDirectory(checkpoint);
+  const files = names.flatMap((name) => {
+    const answer = attempt.isGraded(name) ? findAnswerFile(attempt.lab, state, read, name) : undefined;
+    const text = answer?.isAmbiguous ? answer.text : read(name);
+    return text === undefined ? [] : [[name, text]];
+  });
   return { state, files: Object.fromEntries(files) };
 }
 

@@ -36,8 +36,8 @@ export function runTickJob(store: SessionStore, { attempt: id, goal, state }: Ti
   const graded = goal === 'start' ? loadWork(store, attempt)?.task.start : state;
   if (!graded) return {};
 
-  const readFile = (path: string): string | undefined =>
-    goal === 'start' ? getOwn(givenFilesOf(lab), path.replace(/^\.\//, '')) : store.readFile(lab.id, path);
+  const readFile = (path: string, until?: number): string | undefined =>
+    goal === 'start' ? getOwn(givenFilesOf(lab), path.replace(/^\.\//, '')) : store.readFile(lab.id, path, until);
   const score = scoreLab(lab, new Cluster(graded, false), record.setup.before, readFile);
   return { score: { ...score, results: score.results.map(({ inputs: _, ...result }) => result) } };
 }

@@ -1,4 +1,5 @@
 // Explains the first failing check of the open lab or tutorial step.
+
 import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
@@ -11,6 +12,7 @@ import type { Explanation } from '../../diagnosis/why/explain.ts';
 import { conditionNotMet } from '../../labs/checks/condition.ts';
 import type { ConvergeSpec } from '../../labs/checks/converge.ts';
 import type { FileSpec } from '../../labs/checks/file.ts';
+import { isInWorkingDirectory } from '../../labs/checks/file.ts';
 import type { CheckSpec, Finding } from '../../labs/checks/kind.ts';
 import { type CheckTarget, kindOfResource } from '../../labs/checks/target.ts';
 import { isSymptomAspect } from '../../labs/incidents/health/examination.ts';
@@ -25,7 +27,7 @@ import {
 } from '../../labs/index.ts';
 import { type Opened, tutorialPositionOf, tutorialStateOf } from '../../progress/index.ts';
 import { scoreLab } from '../../runner/score.ts';
-import { createAnswerFileReader } from '../../runner/userFiles.ts';
+import { createAnswerFileReader, findAnswerFile, type WorkFileReader } from '../../runner/userFiles.ts';
 import { findFileError } from '../../why/input/manifest.ts';
 import { explainMissingObject, joinSentences } from '../../why/objects.ts';
 import { demonstrate, namespaceFlag, resourceArgument, sentence, stepWithAlternatives } from '../../why/steps.ts';
@@ -84,11 +86,13 @@ function listFileCommands(path: string, host: string | undefined, taskHost: stri
 
 /** Returns the commands that show what the check reads, and what they show if that is a missing object. */
 function findEvidence(
-  spec: CheckSubject,
-  lab: Lab,
+  { spec, lab, state, readLocalFile }: FailedCheck,
   context: WhyContext,
 ): { commands: Demonstration[]; absence?: Sentence } {
   const { resource, namespace, name, selector, path, host } = spec;
+  const copy = path && isInWorkingDirectory(spec) ? findAnswerFile(lab, state, readLocalFile, path) : undefined;
+  // A relative path would show the copy of the user's shell, which may not be the one that counts.
+  if (copy?.isAmbiguous) return { commands: copy.host ? listFileCommands(copy.path, copy.host, undefined) : [] };
   if (path !== undefined) return { commands: listFileCommands(path, host, lab.host) };
   if (!resource || !context.cluster.transport || !context.cluster.server.resourceNamed(resource))
     return { commands: [] };
@@ -111,17 +115,18 @@ interface FailedCheck {
   spec: CheckSubject;
   lab: Lab;
   state: ClusterState;
-  readLocalFile(path: string): string | undefined;
+  readLocalFile: WorkFileReader;
 }
 
 /** `heading` names the check, and `advice` closes the answer. */
 function explainFinding(
-  { spec, lab, state, readLocalFile }: FailedCheck,
+  check: FailedCheck,
   { expected, found }: Finding,
   [heading, advice]: readonly [Sentence, Sentence],
   context: WhyContext,
 ): Explanation {
-  const { commands, absence } = findEvidence(spec, lab, context);
+  const { spec, state, readLocalFile } = check;
+  const { commands, absence } = findEvidence(check, context);
   const trim = (text: string): string =>
     text
       .trim()
@@ -154,7 +159,7 @@ function followCheck(
 function explainLab(store: SessionStore, cluster: Cluster, lab: Lab, opened: Opened): TaskExplanation | undefined {
   if (lab.checks.length === 0) return undefined;
   const { state } = cluster;
-  const readLocalFile = (path: string): string | undefined => store.readFile(lab.id, path);
+  const readLocalFile: WorkFileReader = (path, until) => store.readFile(lab.id, path, until);
   const { results } = scoreLab(lab, cluster, opened.before, readLocalFile);
   const result = results.find(isCrossed);
   const spec = lab.checks.find(({ id }) => id === result?.id);
@@ -211,7 +216,7 @@ function explainTutorial(store: SessionStore, cluster: Cluster, open: OpenTutori
   const heading = sentence('checks.stepFails', params);
   const check = { spec, lab: tutorial, state: cluster.state, readLocalFile: readUserFile };
   const first = explainFinding(check, finding, [heading, advice], context);
-  const read = createAnswerFileReader({}, readUserFile, cluster.state.base);
+  const read = createAnswerFileReader(tutorial, cluster.state, readUserFile);
   const invalid = spec.path && spec.as === 'yaml' && !spec.host && findFileError(spec.path, read(spec.path), context);
   if (invalid)
     return {

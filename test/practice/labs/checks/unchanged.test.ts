@@ -72,3 +72,15 @@ it('reports an object and a file that must not be created', async () => {
     file: ['/tmp/new is unchanged: it was created'],
   });
 });
+
+it('names the change that breaks a condition, and not one that it permits', async () => {
+  const that = 'object.data.mode == old.data.mode && object.data.rate != "" && object.data.rate != "free"';
+  const lab = {
+    checks: `  - {id: kept, kind: unchanged, title: t, weight: 100, resource: cm, namespace: default, name: post, condition: {that: '${that}', expect: the same mode}}`,
+    prepare: ['kubectl create configmap post --from-literal=mode=air --from-literal=rate=economy'],
+  };
+
+  expect(await gradeScript(lab, `kubectl patch cm post -p '{"data": {"mode": "sea", "rate": "express"}}'`)).toEqual({
+    kept: ['the same mode: data.mode was air, now sea'],
+  });
+});

@@ -1,4 +1,5 @@
 // Follows lost points to their retest, with the built-in content. courses.proof.ts has whole courses.
+
 import { describe, expect, it } from 'vitest';
 import { formatPlan, planItemCommand } from '#app/cli/text/planText.ts';
 import { formatProgress, lossFields } from '#app/cli/text/progressText.ts';
@@ -16,6 +17,7 @@ import { formatDay, isPending, isRequired, type PlanItem, StudyModel } from '#pr
 import { buildTask } from '#practice/progress/study/sources.ts';
 import { isTestDue } from '#practice/progress/study/tests.ts';
 import { chooseLabVariant, chooseTestVariant } from '#practice/session/labs/selection.ts';
+import { getTask } from '../../../tasks/catalog.ts';
 import { readBuiltInCatalog } from './catalog.ts';
 import { Student } from './student.ts';
 import { followPlan, OneSkillFailer, SubjectLearner, summarizeCourse } from './subjectLearner.ts';
@@ -80,6 +82,33 @@ describe('an open loss', () => {
     const isRetest = listPending(student).map(({ cause }) => cause.kind === 'retest');
     expect([isRetest.slice(0, 2), isRetest.filter(Boolean).length]).toEqual([[true, false], 2]);
   });
+
+  it.each([
+    'gen-rbac/repair',
+    'gen-scheduling/pending',
+    'gen-storage/repair',
+    'gen-network-policy/repair',
+    'gen-cluster/join-worker',
+  ])('is retested with as many causes, of which one is new: %s', (goal) => {
+    const { id } = getTask(goal).load(0);
+    const { student, retest } = loseAndFindRetest(id, { points: 0 });
+    const { causes: lost = [] } = student.outline(id);
+    const { causes = [] } = retest;
+    expect([causes.length, causes.some((cause) => !lost.includes(cause))]).toEqual([lost.length, true]);
+
+    student.sleep(3);
+    student.test(retest.id, { points: 100 });
+    expect(listLosses(student)).toEqual([]);
+  });
+
+  it.each(['install', 'template', 'upgrade', 'rollback', 'uninstall'])(
+    'is retested with another chart, version or value: %s',
+    (goal) => {
+      const { id } = getTask(`gen-packaging/${goal}`).load(0);
+      const { student, retest } = loseAndFindRetest(id, { points: 0 });
+      expect(retest.answer).not.toBe(student.outline(id).answer);
+    },
+  );
 
   it.each([436037, 436042, 436052, 436057])('is retested with other hidden values: gen-packaging-2-%i', (seed) => {
     const id = `gen-packaging-2-${seed}`;

@@ -76,7 +76,7 @@ export function compareWebhooks(world: LabCluster, start: readonly WebhookRecord
     const found =
       versions.length > 0
         ? `in the ${kind} ${configuration}, it has the failurePolicy Ignore or no rules`
-        : `it was deleted from the ${kind} ${configuration}, or with it`;
+        : `it is no longer in the ${kind} ${configuration}`;
     return { expected: `the admission webhook ${name} is enforced`, found, objects: [{ kind, name: configuration }] };
   });
 }
