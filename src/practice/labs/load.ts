@@ -51,8 +51,7 @@ export function loadLab(
   pages?: readonly DocsPage[],
   skills?: readonly Skill[],
 ): Lab {
-  const { lab } = parseLab(directory, texts, { pages, skills, isBuiltIn: true });
-  return lab.steps ? lab : { ...lab, checks: [...lab.checks, createSafeguardsCheck(lab.mayDisable)] };
+  return parseLab(directory, texts, { pages, skills, isBuiltIn: true }).lab;
 }
 
 /**
@@ -104,12 +103,16 @@ function parseLab(directory: string, sources: LabFiles, { pages, skills, isBuilt
   ];
   if (errors.length > 0) throw new LabError(errors);
 
-  const { lab, problems } = extractLabels(resolveHomePaths(buildLab(value, directory, texts)));
+  const built = resolveHomePaths(buildLab(value, directory, texts));
+  const { lab, problems } = extractLabels(isBuiltIn ? withSafeguards(built) : built);
   const invalidLabels = problems.map(({ script, message }) => `${directory}: ${script}: ${message}`);
   if (isBuiltIn && invalidLabels.length > 0) throw new LabError(invalidLabels);
 
   return { lab, warnings: [...editorial, ...invalidLabels].map(markAsWarning) };
 }
+
+const withSafeguards = (lab: Lab): Lab =>
+  lab.steps ? lab : { ...lab, checks: [...lab.checks, createSafeguardsCheck(lab.mayDisable)] };
 
 function buildLab(value: Json, directory: string, texts: LabFiles): Lab {
   const files = filesUnder(texts, 'files/');

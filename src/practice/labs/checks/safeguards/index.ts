@@ -52,8 +52,12 @@ interface SafeguardsBaseline {
 
 const maxFindings = 5;
 
-/** A new cluster does not meet these, or a new host does not, and a component that is down has no baseline to show it. */
-const acceptedFindings = /^(kube-apiserver on \S+ rejects anonymous requests|containerd on \S+ uses the systemd)/;
+/** The defaults of kubeadm and containerd do not meet these, and a component that was down has no baseline to show it. */
+const acceptedFindings = [
+  /^kube-apiserver on \S+ rejects anonymous requests/,
+  /^kube-controller-manager on \S+ assigns a Pod CIDR/,
+  /^containerd on \S+ uses the systemd cgroup driver/,
+];
 
 /** Returns undefined if the API server is down, which other checks report. */
 function readApi<Result>(read: () => Result): Result | undefined {
@@ -92,7 +96,9 @@ function compareSafeguards(world: LabCluster, start: SafeguardsBaseline): Record
     readApi(() => (api && api.cluster === identifyCluster(world) ? compare(api) : [])) ?? [];
 
   return {
-    components: compareComponents(world, start.components).filter(({ expected }) => !acceptedFindings.test(expected)),
+    components: compareComponents(world, start.components).filter(
+      ({ expected }) => !acceptedFindings.some((pattern) => pattern.test(expected)),
+    ),
     kubeconfigs: [...checkAdminKubeconfigs(world), ...compareObjects(() => checkProxyKubeconfig(world))],
     'file-modes': compareFileModes(world, start.fileModes),
     bindings: compareObjects(() => listBroadBindings(world)),
