@@ -19,7 +19,7 @@ export const createProject = (options: ProjectConfig) => ({
     // Generous enough for slow or busy machines. The timeout is only meant to stop hung tests.
     testTimeout: 300_000,
     hookTimeout: 300_000,
-    setupFiles: ['test/setup/crashes.ts', 'test/setup/stacks.ts', 'test/setup/watchdog.ts'],
+    setupFiles: ['test/setup/crashes.ts', 'test/setup/disk.ts', 'test/setup/stacks.ts', 'test/setup/watchdog.ts'],
     execArgv: [
       // A simulated cluster creates many short-lived objects. This halves the number of garbage collections.
       '--max-semi-space-size=64',

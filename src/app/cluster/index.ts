@@ -29,7 +29,7 @@ export function createClusterState(profile: LabProfile, now: number, release = b
   const recipe = describeProfileCluster(profile, release);
   // The first use takes seconds, by which the cluster must not fall behind.
   const offset = now - Date.now();
-  return loadPrebuiltCluster(recipe, () => Date.now() + offset) ?? recipe.create(now);
+  return loadPrebuiltCluster(recipe, () => Date.now() + offset);
 }
 
 /**

@@ -11,7 +11,10 @@ export const describeDeployedCluster = (deployment: ApplicationDeployment): Clus
   key: `application-${deploymentKeyOf(deployment)}`,
   create(now) {
     const empty = describeProfileCluster(deployment.profile, deployment.release);
-    return deployApplication(loadPrebuiltCluster(empty, () => now) ?? empty.create(now), deployment.manifest);
+    return deployApplication(
+      loadPrebuiltCluster(empty, () => now),
+      deployment.manifest,
+    );
   },
 });
 
@@ -23,7 +26,7 @@ export const describeDeployedCluster = (deployment: ApplicationDeployment): Clus
 export const chooseDeployedTime = (builtAt: number): number =>
   builtAt + (Math.floor((Date.now() - builtAt) / minute) - 40) * minute;
 
-/** Returns undefined when running from source, and for an application or a release that the catalog does not have. */
+/** Returns undefined for an application or a release that the catalog does not have. */
 export function loadDeployedCluster(key: string): ClusterState | undefined {
   const deployment = listApplicationDeployments(readIncidentCatalog()).find((one) => deploymentKeyOf(one) === key);
   return deployment && loadPrebuiltCluster(describeDeployedCluster(deployment), chooseDeployedTime);

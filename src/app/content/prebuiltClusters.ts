@@ -44,8 +44,10 @@ function writeLines(file: string, lines: readonly string[]): void {
 const readLines = (file: string): string[] | undefined =>
   ignoreErrors(() => brotliDecompressSync(readFileSync(file)).toString().split('\n'));
 
+const creationTime = typeof __BUILT_AT__ === 'undefined' ? Date.UTC(2027, 0, 1) : __BUILT_AT__;
+
 const createLines = ({ create }: ClusterRecipe): readonly string[] =>
-  packCluster(runCancelable(() => create(__BUILT_AT__)));
+  packCluster(runCancelable(() => create(creationTime)));
 
 /** For the build, which must fail if the file cannot be written. */
 export function addPackagedCluster(recipe: ClusterRecipe): void {
@@ -64,7 +66,16 @@ function storeLines(key: string, lines: readonly string[]): void {
   }
 }
 
+/** When running from source, nothing identifies the program that a file belongs to, so clusters stay in memory. */
+const linesInMemory = new Map<string, readonly string[]>();
+
 function readOrCreateLines(recipe: ClusterRecipe): readonly string[] {
+  if (typeof __BUILD_ID__ === 'undefined') {
+    const lines = linesInMemory.get(recipe.key) ?? createLines(recipe);
+    linesInMemory.set(recipe.key, lines);
+    return lines;
+  }
+
   const stored = readLines(packagedFileOf(recipe.key)) ?? readLines(userFileOf(recipe.key));
   if (stored) return stored;
   return reportClusterCreation(() => {
@@ -79,15 +90,8 @@ export function ensurePrebuiltCluster(recipe: ClusterRecipe): void {
   if (typeof __BUILD_ID__ !== 'undefined' && !existsSync(packagedFileOf(recipe.key))) readOrCreateLines(recipe);
 }
 
-/**
- * Loads a cluster with its timestamps shifted. `chooseNow` maps the time of the stored cluster to the new time. Returns
- * undefined when running from source, where nothing identifies the program that a stored cluster belongs to.
- */
-export function loadPrebuiltCluster(
-  recipe: ClusterRecipe,
-  chooseNow: (builtAt: number) => number,
-): ClusterState | undefined {
-  if (typeof __BUILD_ID__ === 'undefined') return undefined;
+/** Loads a cluster with its timestamps shifted. `chooseNow` maps the time of the stored cluster to the new time. */
+export function loadPrebuiltCluster(recipe: ClusterRecipe, chooseNow: (builtAt: number) => number): ClusterState {
   const lines = readOrCreateLines(recipe);
   const built = unpackCluster(lines);
   return unpackCluster(timeShiftSavedCluster(lines, built, chooseNow(built.sim.now)));
