@@ -11,10 +11,10 @@ import { describeProfileCluster, loadPrebuiltCluster } from '../content/prebuilt
 import { getChosenRelease } from '../content/release.ts';
 import { upgradeCluster } from '../store/migrations.ts';
 import { packCluster, unpackCluster } from '../store/pack.ts';
-import { hasSandboxBackup, switchMarkerPath } from '../store/sandboxBackup.ts';
+import { hasSandboxBackup } from '../store/sandboxBackup.ts';
 import { adminKubeconfig, installKubeconfig, renewKubeconfig, restoreLostKubeconfig } from './kubeconfig.ts';
 import { ClusterLease } from './lease.ts';
-import { repairInterruptedSwitch, replaceCluster } from './switch.ts';
+import { replaceCluster } from './switch.ts';
 
 export { adminKubeconfig, connectToApiServer };
 
@@ -41,7 +41,7 @@ export function openLab(
   strict = false,
   reconcilesPerWrite = Number.POSITIVE_INFINITY,
 ): LabLease {
-  const lease: LabLease = new ClusterLease<ClusterState, Cluster>(home, {
+  return new ClusterLease<ClusterState, Cluster>(home, {
     createState: (now) => {
       const state = createClusterState(profile ?? 'standard', now, getChosenRelease());
       state.isUntouched = true;
@@ -64,10 +64,7 @@ export function openLab(
       if (isSandbox) state.isSandbox = true;
       else delete state.isSandbox;
     },
-    findRepair: () =>
-      existsSync(switchMarkerPath(home)) ? () => repairInterruptedSwitch(lease, createSandboxLike) : undefined,
   });
-  return lease;
 }
 
 function createSandbox(profile: LabProfile, release: Release | undefined, hasPlaceholders = false): ClusterState {

@@ -124,7 +124,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
     this.lockFailure = this.lock.acquireIfWritable();
     this.isHeld = true;
     try {
-      this.recover();
+      completeTransaction(this.directory);
       this.loadLatest();
       action();
     } catch (error) {
@@ -136,13 +136,6 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
   private whileLocked(action: () => void): void {
     this.acquire(action);
     this.release();
-  }
-
-  private recover(): void {
-    completeTransaction(this.directory);
-    const repair = this.life.findRepair?.();
-    if (repair && this.lockFailure) throw this.lockFailure;
-    if (repair) this.commit(repair);
   }
 
   private loadLatest(): void {
@@ -253,7 +246,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
     if (outer) return action(outer);
     this.lock.acquire();
     try {
-      this.recover();
+      completeTransaction(this.directory);
       return this.commit(action);
     } finally {
       this.release();

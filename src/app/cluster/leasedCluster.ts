@@ -30,8 +30,6 @@ export interface ClusterLifecycle<State, Instance extends LeasedCluster<State>> 
   unpack(lines: JsonLines): State;
   /** Migrates a state that another version saved. */
   adopt?(state: State, by: SaveOrigin): State;
-  /** Returns an action that repairs the lab home, if an earlier release died while replacing the cluster. */
-  findRepair?(): (() => void) | undefined;
   /** Whether the cluster belongs to a lab or exam task. Used for older save files, which did not record this. */
   isGuest?(): boolean;
   /** Called before time passes. `isSandbox` is false during a lab, an exam task or a tutorial. */

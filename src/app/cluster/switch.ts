@@ -3,14 +3,7 @@
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { DiskAttemptStore } from '../store/attempts/store.ts';
 import type { SnapshotDeadline } from '../store/clockRecord.ts';
-import { DatabaseFile } from '../store/databaseFile.ts';
-import {
-  backUpSandbox,
-  deleteSandboxBackup,
-  loadSandboxBackup,
-  type SandboxBackup,
-  switchMarkerPath,
-} from '../store/sandboxBackup.ts';
+import { backUpSandbox, deleteSandboxBackup, loadSandboxBackup, type SandboxBackup } from '../store/sandboxBackup.ts';
 import { idleTimeout } from './clock.ts';
 import { adminKubeconfig, installKubeconfig, readKubeconfig } from './kubeconfig.ts';
 import type { ClusterLease } from './lease.ts';
@@ -66,34 +59,4 @@ function restoreSandbox(lease: Lease, createSandbox: SandboxFactory): void {
   const cluster = new Cluster(sandbox.state, false);
   cluster.advance(Math.min(Math.max(Date.now(), cluster.now), cluster.now + idleTimeout));
   replaceCluster(lease, { ...sandbox, state: cluster.state });
-}
-
-/**
- * Repairs a lab home in which an earlier release died during a switch. The cluster stays if the exam or the open lab
- * refers to it. Otherwise, no lab is open and the sandbox is restored.
- */
-export function repairInterruptedSwitch(lease: Lease, createSandbox: SandboxFactory): void {
-  lease.transact((transaction) => {
-    const home = lease.directory;
-    transaction.remove(switchMarkerPath(home));
-
-    const exam = new DatabaseFile(home, 'exam').read();
-    if (exam?.current !== undefined && exam.entering === undefined) return;
-
-    lease.includeCluster({ advancesGuest: false });
-    const { state } = lease.cluster;
-    const progressFile = new DatabaseFile(home, 'progress');
-    if (state.attempt && state.attempt.id === progressFile.read()?.opened?.attempt) {
-      // The kubeconfig may already be that of the next cluster.
-      installKubeconfig(home, adminKubeconfig(state));
-      return;
-    }
-
-    restoreSandbox(lease, createSandbox);
-    deleteSandboxBackup(transaction, home);
-    progressFile.change((progress) => {
-      if (progress) delete progress.opened;
-      return progress;
-    });
-  });
 }

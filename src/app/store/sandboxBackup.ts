@@ -14,8 +14,6 @@ export interface SandboxBackup {
 }
 
 const backupDirectory = (home: string): string => join(home, 'aside');
-/** Earlier releases created this file during a cluster switch, and left it if they died meanwhile. */
-export const switchMarkerPath = (home: string): string => join(backupDirectory(home), 'entering');
 
 export const hasSandboxBackup = (home: string): boolean => existsSync(join(backupDirectory(home), 'cluster.json'));
 

@@ -75,10 +75,6 @@ export interface RunningExam {
   terminal?: SavedTerminalState;
   /** The shell on the bastion host, which was all that the tasks' terminals shared in earlier releases. */
   shell?: unknown;
-  /** The task that an earlier release was opening when it was killed. */
-  entering?: number;
-  /** An earlier release paused the exam, but was killed before it restored the user's own cluster. */
-  leaving?: true;
   /** The time warnings that the user has seen, in minutes. */
   warned: number[];
   /** One line for each deviation from the plan. */

@@ -92,11 +92,6 @@ describe('an exam', () => {
     expect([...seen].every((n) => n === '3' || n === '4')).toBe(true);
     expect(type('cka-lab exam status')).toMatch(/^ 4 .* (open )?flag /m);
 
-    // Keeps its state after being killed between the last two steps of a task switch.
-    const own = current() === '3' ? 'one' : 'two';
-    writeFileSync(join(home, 'aside', 'entering'), '');
-    expect(type(`kubectl get namespace ${own} -o name`)).toBe(`namespace/${own}\n`);
-
     expect(type('cka-lab shell --native', 'echo "<$CKA_LAB_SHELL>"\n')).toBe(`<exam task ${current()}>\n`);
 
     // Ends with a report and restores the sandbox cluster.

@@ -138,21 +138,6 @@ it('keeps a working directory in place when it replaces the contents', () => {
   expect([statSync(directory).ino, readdirSync(directory), store.readFile('lab', 'a')]).toEqual([ino, ['a'], 'new']);
 });
 
-it.each([
-  ['restores the sandbox if the cluster is not that of the open lab', 2, undefined, ['before']],
-  ['keeps the open lab if its cluster was not replaced yet', 1, 'some', ['of-the-lab']],
-])('after an earlier release died during a switch, %s', (_, attempt, lab, namespaces) => {
-  make('before');
-  opened().enter({ ...opened().createCluster('plain'), attempt: { id: attempt, place: 'some' } });
-  make('of-the-lab');
-  opened().changeProgress((draft) => {
-    draft.opened = { lab: 'some', attempt: 1, hints: 0, before: { objects: {}, files: {} } };
-  });
-  writeFileSync(join(home, 'aside', 'entering'), '');
-  make('after');
-  expect([made(), opened().readProgress().opened?.lab]).toEqual([['after', ...namespaces], lab]);
-});
-
 it('a lab corrupted right after it starts recovers to its initial state, not to the sandbox', () => {
   make('before');
   const state = opened().createCluster('plain');

@@ -187,7 +187,6 @@ export class ExamRunner {
 
   /** Pauses the clock. Allowed only in practice mode. */
   pause(): ExamView {
-    this.completeEarlierSwitch();
     this.store.transact(() => {
       const exam = this.saved();
       const { practice, pausedAt, current } = exam;
@@ -208,7 +207,6 @@ export class ExamRunner {
   }
 
   resume(): ExamView {
-    this.completeEarlierSwitch();
     this.store.transact(() => {
       const { pausedAt, current } = this.saved();
       if (pausedAt === undefined) throw new SessionError('The exam is not paused.');
@@ -248,7 +246,6 @@ export class ExamRunner {
   /** Discards an exam in which no task was attempted. Returns the number of displayed tasks, which are no longer new. */
   cancel(): number {
     const { store } = this;
-    this.completeEarlierSwitch();
     return store.transact(() => {
       const { attempted, records } = this.tasks.findWork(this.saved());
       if (attempted.length > 0)
@@ -356,22 +353,7 @@ export class ExamRunner {
     return this.running().tasks.find((task) => task.n === n) as ExamTask;
   }
 
-  /** An earlier release may have been killed while it opened a task, or before it restored the sandbox for a pause. */
-  private completeEarlierSwitch(): void {
-    const { store } = this;
-    const { entering, leaving } = store.readExam() ?? {};
-    if (entering !== undefined) store.transact(() => this.tasks.enter(store.readExam()?.entering, entering));
-    if (!leaving) return;
-    store.transact(() => {
-      if (store.readExam()?.leaving) store.leave();
-      this.tasks.save((draft) => {
-        delete draft.leaving;
-      });
-    });
-  }
-
   private saved(): RunningExam {
-    this.completeEarlierSwitch();
     const exam = this.store.readExam();
     if (!exam) throw new SessionError('No exam is in progress. Run `cka-lab exam start mock-a` to start one.');
     return exam;

@@ -159,7 +159,6 @@ export class ExamTasks {
       draft.current = task.n;
       draft.since = now;
       if (displayed !== undefined) setDisplayedTask(draft, displayed, now, store.now());
-      delete draft.entering;
       delete taskIn(draft, task.n).ahead;
     });
 

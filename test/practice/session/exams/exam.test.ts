@@ -338,16 +338,6 @@ it('advises a candidate who opened every task but spent too long on two', () => 
   ]);
 });
 
-it('finishes opening the task that an earlier release was opening when it was killed', () => {
-  session.exam.start('mock-x');
-  session.exam.open(1);
-  type('kubectl create configmap ts-a -n ts-a');
-  session.exam.open(2);
-  store.changeExam((exam) => exam && { ...exam, entering: 1 });
-  expect(new Session(store).exam.view()).toMatchObject({ current: 1 });
-  expect(type('kubectl get configmap ts-a -n ts-a -o name')).toBe('configmap/ts-a\n');
-});
-
 it('grades again if another window switches the task during grading', () => {
   session.exam.start('mock-x');
   session.exam.open(1);
