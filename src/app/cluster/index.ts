@@ -13,10 +13,10 @@ import { describeProfileCluster, loadPrebuiltCluster } from '../content/prebuilt
 import { getChosenRelease } from '../content/release.ts';
 import { upgradeCluster } from '../store/migrations.ts';
 import { packCluster, unpackCluster } from '../store/pack.ts';
-import { hasSandboxBackup, switchMarkerPath } from '../store/sandboxBackup.ts';
+import { hasSandboxBackup } from '../store/sandboxBackup.ts';
 import { adminKubeconfig, installKubeconfig, renewKubeconfig, restoreLostKubeconfig } from './kubeconfig.ts';
 import { ClusterLease } from './lease.ts';
-import { repairInterruptedSwitch, replaceCluster } from './switch.ts';
+import { replaceCluster } from './switch.ts';
 
 export { adminKubeconfig, connectToApiServer };
 
@@ -31,7 +31,7 @@ export function createClusterState(profile: LabProfile, now: number, release = b
   const recipe = describeProfileCluster(profile, release);
   // The first use takes seconds, by which the cluster must not fall behind.
   const offset = now - Date.now();
-  return loadPrebuiltCluster(recipe, () => Date.now() + offset) ?? recipe.create(now);
+  return loadPrebuiltCluster(recipe, () => Date.now() + offset);
 }
 
 /**
@@ -43,7 +43,7 @@ export function openLab(
   strict = false,
   reconcilesPerWrite = Number.POSITIVE_INFINITY,
 ): LabLease {
-  const lease: LabLease = new ClusterLease<ClusterState, Cluster>(home, {
+  return new ClusterLease<ClusterState, Cluster>(home, {
     createState: (now) => {
       const state = createClusterState(profile ?? 'standard', now, getChosenRelease());
       state.isUntouched = true;
@@ -67,10 +67,7 @@ export function openLab(
       else delete state.isSandbox;
     },
     stamp: stampHomeFiles,
-    findRepair: () =>
-      existsSync(switchMarkerPath(home)) ? () => repairInterruptedSwitch(lease, createSandboxLike) : undefined,
   });
-  return lease;
 }
 
 function createSandbox(profile: LabProfile, release: Release | undefined, hasPlaceholders = false): ClusterState {
