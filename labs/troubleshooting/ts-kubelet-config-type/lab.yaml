@@ -98,8 +98,6 @@ checks:
       - that: 'host.processes.?kubelet.?flags.orValue({}).all(f, f in ["bootstrap-kubeconfig", "kubeconfig", "config", "max-pods", "pods-per-core"])'
         expect: no unrelated kubelet flags
         found: 'host.processes.?kubelet.?flags.orValue({}).map(f, "--" + f)'
-exemptions:
-  - {proof: findings, scripts: [other-setting.sh], reason: The finding names the changed section rather than its line.}
 explanation: |
   A value of the wrong type makes the kubelet exit, whereas an unknown field is only logged and has no effect. If you
   just delete the `maxPods` line, the node becomes `Ready` with the default capacity of 110 Pods.
