@@ -18,10 +18,12 @@ for (const { id, goals } of listTaskFamilies()) {
   for (const goal of goals)
     describe(`${id}/${goal.id}`, () => {
       it('has at least three shapes at exam level', () => {
-        const drawShape = (seed: number): string =>
-          presentItems(goal.drawTask(new TaskDraw(`shapes/${seed}`), 2).outline.shape)
+        const drawShape = (seed: number): string => {
+          const { shape, causes = [] } = goal.drawTask(new TaskDraw(`shapes/${seed}`), 2).outline;
+          return presentItems([...shape, ...causes])
             .sort()
             .join('/');
+        };
         expect(goal.levels).toContain(2);
         expect(new Set(Array.from({ length: 60 }, (_, seed) => drawShape(seed))).size).toBeGreaterThanOrEqual(3);
       });
