@@ -31,6 +31,7 @@ export const createProject = (options: ProjectConfig) => ({
   },
 });
 
+const builtTests = ['test/shipped/**/*.test.ts'];
 const contentProofs = ['test/{tasks,explore}/**/*.proof.ts'];
 
 export default defineConfig({
@@ -38,15 +39,17 @@ export default defineConfig({
     // Use all cores; the default leaves one free.
     maxWorkers: '100%',
     globalSetup: ['test/setup/index.ts'],
+    reporters: ['default', './test/setup/slowestFiles.ts'],
     // Vitest lists every test that takes longer.
     slowTestThreshold: 60_000,
     // Vitest does not see the modules in the bundle.
     forceRerunTriggers: ['**/src/**'],
     projects: [
-      createProject({ name: 'test', include: ['test/**/*.test.{ts,tsx}'] }),
-      // Projects start in alphabetical order. These files are the longest, so they must not be the last.
+      // Projects start in alphabetical order, which puts the build and the longest files first, and the shortest last.
+      createProject({ name: 'built', include: builtTests }),
       createProject({ name: 'content', include: contentProofs }),
       createProject({ name: 'mechanisms', include: ['test/**/*.proof.{ts,tsx}'], exclude: contentProofs }),
+      createProject({ name: 'test', include: ['test/**/*.test.{ts,tsx}'], exclude: builtTests }),
     ],
   },
 });

@@ -22,7 +22,7 @@ const allSteps: Step[] = [
   ['tsx', 'scripts/curriculum.ts'],
   ['biome', 'format', '--write', 'src/practice/families/curriculum.ts'],
   ['tsx', 'scripts/schemas.ts'],
-  ['vitest', 'run', 'lib/settings/docs.test', 'families/goals.test', '--update'],
+  ['vitest', 'run', 'lib/settings/docs.test', 'families/goals.proof', '--update'],
   ...taskSteps,
   // Only adds tasks. Surveying one again would change what a seed draws.
   ['tsx', 'scripts/finalChecks.ts'],

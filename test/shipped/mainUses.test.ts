@@ -1,5 +1,9 @@
-// Uses the packed program for a lab, a timed exam and a drill.
+// Uses the packed program for a lab, a timed exam and a drill, and opens its app. It is the only quick file that needs
+// the package, because a second one would wait for the build.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { pty, start } from '../app/ui/ptyApp.ts';
 import { recordingStartTime } from '../recorded/recordings.ts';
 import { ShippedUser } from './user.ts';
 
@@ -43,3 +47,48 @@ it('ends an exam when its time is up', () => {
 it('runs a drill', () => {
   expect(run('drill dr-uncordon', 'kubectl uncordon node01 node02\n')).toMatchSnapshot();
 });
+
+/** A minimal editor that shows the file and replaces a word on input. */
+const editor = `#!/bin/sh
+[ "$1" = --version ] && exit
+printf 'EDITING %s' "$(cat "$1")"
+head -n 1 >/dev/null
+sed -i.bak s/before/after/ "$1"
+`;
+
+it.skipIf(!pty || process.platform === 'win32')(
+  'in the app, runs kubectl, a pipe and an editor, restores the screen on exit, and resumes where it left off',
+  async () => {
+    const first = start();
+    const { child, see, isAlternate, exit, screen, home } = first;
+    writeFileSync(join(home, 'vi'), editor, { mode: 0o755 });
+    await see(/Where do you want to begin\?/);
+    expect(isAlternate()).toBe(true);
+    child.write('2');
+    await see('Search');
+    child.write('\r');
+    await see('base:~$');
+    child.write('kubectl get nodes -o name\rk get nodes -o name | grep -c control\r');
+    await see(/node\/controlplane.*-c control\n1\n/s);
+    child.write('echo before > x; vi x\r');
+    await see('EDITING before');
+    expect(isAlternate()).toBe(false);
+    child.write('\r');
+    await see(/vi x\n[^\n]*:~\$ *\n/);
+    expect(isAlternate()).toBe(true);
+    child.write('cat x\r');
+    await see('\nafter\n');
+    child.write('cd /opt\r');
+    await see('base:/opt$');
+    child.resize(80, 24);
+    screen.resize(80, 24);
+    await see(/^.{72}\^G Menu/m);
+    child.write('\x1b[21~');
+    expect(await exit()).toBe(0);
+    expect(isAlternate()).toBe(false);
+    const again = start(80, 24, home, ['open']);
+    await again.see('base:/opt$');
+    again.child.write('\x1b[A\x1b[A');
+    await again.see('base:/opt$ cat x');
+  },
+);

@@ -1,4 +1,4 @@
-// A mock API server and proxies for remote.test.ts. It runs in a worker thread, because the client blocks its own
+// A mock API server and proxies for remote.proof.ts. It runs in a worker thread, because the client blocks its own
 // thread.
 import { createServer as createHttpServer } from 'node:http';
 import { createServer as createHttpsServer } from 'node:https';

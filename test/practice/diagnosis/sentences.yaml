@@ -1,4 +1,4 @@
-# Tiny tasks for sentences.test.ts. A task passes if `read` prints what it does after the solution, or without `read`, if
+# Tiny tasks for sentences.proof.ts. A task passes if `read` prints what it does after the solution, or without `read`, if
 # answer.txt is the same. A mistake is a script, or a text of the solution and its replacement.
 
 Service:

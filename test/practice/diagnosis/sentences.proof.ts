@@ -149,7 +149,7 @@ it.each([{ tag: '1.29' }, { limit: '69Mi' }, { target: 'p-press' }])(
 );
 
 it('has a case for every sentence', () => {
-  const snapshots = ['sentences.test', 'routes.proof', 'ownChanges.proof'].map((name) =>
+  const snapshots = ['sentences.proof', 'routes.proof', 'ownChanges.proof'].map((name) =>
     readFile(`__snapshots__/${name}.ts.snap`),
   );
   const produced = new Set(

@@ -5,18 +5,21 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 
-/** The proofs end after all other steps, with the report in PROOFS. */
+/** The run with the proofs has the report in PROOFS. The smoke test ends after it, with the status in SMOKE. */
 const npm = `#!/bin/bash
 report='{"numPassedTests": 10, "numFailedTests": 0, "numPendingTests": 0}'
-if [ "$2" = proofs ]; then
+if [ "$2" = smoke ]; then
   until [ -e "$TESTS_ENDED" ]; do sleep 0.1; done
   sleep "\${DELAY:-0}"
-  [[ $* = *' --tags-filter !nightly' ]] && report=$PROOFS
+  exit "\${SMOKE:-0}"
+fi
+if [[ $2 = test && $* = *' --project content --project mechanisms --tags-filter !nightly' ]]; then
+  report=$PROOFS
+  touch "$TESTS_ENDED"
 fi
 for word; do
   case $word in --outputFile.json=*) echo "$report" >"\${word#*=}" ;; esac
 done
-if [[ $2 = test && $* != *test/shipped* ]]; then touch "$TESTS_ENDED"; fi
 `;
 
 const micromamba = `#!/bin/bash
@@ -41,7 +44,7 @@ function runCi(report: object, variables = {}) {
   const PROOFS = JSON.stringify({ numPassedTests: 10, numFailedTests: 0, numPendingTests: 0, ...report });
   const env = { ...variables, PROOFS, PATH, TESTS_ENDED: join(root, 'ended') };
   const { stdout, status } = spawnSync('bash', [join(root, 'checkout/.ci/run')], { env, encoding: 'utf8' });
-  return [...stdout.split('\n').filter((line) => line !== '' && !line.includes('--- ')), status];
+  return [...stdout.split('\n').filter((line) => line !== '' && !/^(--- |\[short] )/.test(line)), status];
 }
 
 const skipTest = (fullName: string) => ({
@@ -50,10 +53,11 @@ const skipTest = (fullName: string) => ({
 });
 
 describe.runIf(process.platform === 'linux')('.ci/run', () => {
-  it('waits for the proofs, and counts their failures', () => {
-    expect(runCi({ numFailedTests: 1 }, { DELAY: '2' })).toEqual([
-      'failed: 1 in npm run proofs',
-      '32 passed, 1 failed',
+  it('waits for every step, and counts their failures', () => {
+    expect(runCi({ numFailedTests: 1 }, { DELAY: '1', SMOKE: '1' })).toEqual([
+      'failed: 1 in npm run test',
+      'failed: npm run smoke --',
+      '21 passed, 2 failed',
       1,
     ]);
   });
@@ -61,7 +65,7 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
   it('passes with a skipped test that has a reason', () => {
     expect(runCi(skipTest('no two tracked files differ only in case'))).toEqual([
       'skipped: test/build/fileNames.test.ts > no two tracked files differ only in case (It needs a Git clone.)',
-      '32 passed, 0 failed, 1 skipped',
+      '22 passed, 0 failed, 1 skipped',
       0,
     ]);
   });
@@ -70,7 +74,7 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
     expect(runCi(skipTest('another'))).toEqual([
       'skipped: test/build/fileNames.test.ts > another (not allowed)',
       'failed: tests were skipped without a reason in .ci/allowed-skips.json',
-      '32 passed, 1 failed, 1 skipped',
+      '22 passed, 1 failed, 1 skipped',
       1,
     ]);
   });
@@ -81,18 +85,18 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
       testResults: [{ name: '/a/test/a.proof.ts', assertionResults: [{ fullName: 'b', status: 'skipped', tags }] }],
     });
 
-    expect(runCi(skipProof(['diagnoses', 'nightly']))).toEqual(['32 passed, 0 failed', 0]);
+    expect(runCi(skipProof(['diagnoses', 'nightly']))).toEqual(['22 passed, 0 failed', 0]);
     expect(runCi(skipProof(['diagnoses']))).toEqual([
       'skipped: test/a.proof.ts > b (not allowed)',
       'failed: tests were skipped without a reason in .ci/allowed-skips.json',
-      '32 passed, 1 failed, 1 skipped',
+      '22 passed, 1 failed, 1 skipped',
       1,
     ]);
   });
 
   it.each([
-    ['nodejs', 'Node.js', 22],
-    ['etcd', 'the real programs', 32],
+    ['nodejs', 'Node.js', 12],
+    ['etcd', 'the real programs', 22],
   ])('fails if it cannot install %s', (UNAVAILABLE, what, passed) => {
     expect(runCi({}, { UNAVAILABLE })).toEqual([
       `failed: cannot install ${what} with micromamba`,
