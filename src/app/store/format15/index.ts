@@ -4,9 +4,11 @@
 import { upgradeProgressToFormat15 } from '#practice/progress/index.ts';
 import type { Migration } from '../savedKinds.ts';
 import { stampOlderHomeFiles } from './homeFiles.ts';
+import { limitOnlyHarmfulTraffic } from './trafficLimits.ts';
 
 /** In the order in which they run. */
 export const listMigrationsToFormat15 = (): readonly Migration[] => [
   { progress: upgradeProgressToFormat15 },
   stampOlderHomeFiles,
+  limitOnlyHarmfulTraffic,
 ];
