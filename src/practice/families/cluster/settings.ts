@@ -137,7 +137,7 @@ function setFlag(setting: FlagSetting): Subtask {
     id: 'flag',
     steps: [`Configure ${code(component)} to ${effect}. Ensure that the component is running with the new setting.`],
     passage: 'control-plane-settings#find-the-flag',
-    breaks: { verbose: ['constraints'] },
+    breaks: { verbose: ['constraints'], replaced: ['flag', 'constraints'] },
     checks: listFlagChecks(setting, manifest),
     run: script(
       stepComment(

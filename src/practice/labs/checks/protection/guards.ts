@@ -27,5 +27,9 @@ export function reportModification(
   if (!guardKinds.has(kind)) return recreation ? [recreation] : listChanges();
 
   const changes = listChanges().map((finding): Finding => ({ ...finding, isHarmful: true }));
-  return recreation ? [recreation, ...changes] : changes;
+  if (!recreation) return changes;
+  if (changes.length === 0) return [recreation];
+
+  const found = [recreation, ...changes].map((finding) => finding.found).join('; ');
+  return [{ ...recreation, found, isHarmful: true }];
 }
