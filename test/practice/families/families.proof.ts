@@ -1,4 +1,5 @@
 // What every registered family must satisfy without a cluster: variety, valid labs, the conventions and determinism.
+
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { findConventionWarnings } from '#app/cli/text/labConventions.ts';
@@ -10,6 +11,7 @@ import { taskLevels } from '#practice/families/family.ts';
 import type { GeneratedOptions } from '#practice/families/id.ts';
 import { generateTask, outlineGeneratedTask } from '#practice/families/index.ts';
 import { presentItems } from '#practice/families/text.ts';
+import { isSafeguardsCheck } from '#practice/labs/checks/safeguards/spec.ts';
 import { explainLab, type Lab, loadLab } from '#practice/labs/index.ts';
 import { listPassageProblems } from '../labs/passageRules.ts';
 import { tasksOfSeeds } from './seeds.ts';
@@ -28,8 +30,10 @@ function loadAsDirectory({
 }: Lab): void {
   const under = (directory: string, texts: Lab['files']) =>
     Object.entries(texts).map(([name, text]) => [`${directory}/${name}`, text]);
-  // Only generated tasks have `entries`.
-  const checks = fields.checks.map((check) => ({ ...check, entries: undefined }));
+  // Only generated tasks have these fields, and the loader adds the check of the safeguards.
+  const checks = fields.checks
+    .filter((check) => !isSafeguardsCheck(check))
+    .map((check) => ({ ...check, entries: undefined, maxPointsIfHarmful: undefined }));
   const written = Object.entries({ ...fields, checks }).filter(
     ([, value]) => !Array.isArray(value) || value.length > 0,
   );
