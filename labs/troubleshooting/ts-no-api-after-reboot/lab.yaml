@@ -109,7 +109,7 @@ checks:
     host: controlplane
     path: /etc/kubernetes/pki/ca.crt
 exemptions:
-  - {proof: findings, scripts: [drop-in-emptied.sh, no-reload.sh], reason: Naming the setting would give away the cause.}
+  - {proof: findings, scripts: [no-reload.sh], reason: Naming the setting would give away the cause.}
 explanation: |
   Containers keep running while the kubelet is down, so a broken unit can go unnoticed until a reboot. A drop-in in
   `/etc/systemd` hides one of the same name in `/usr/lib/systemd`. Always edit the file that `systemctl cat` shows.
