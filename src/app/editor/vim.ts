@@ -19,8 +19,10 @@ export const swapDirectory = 'set directory=$CKA_LAB_MIRROR//';
 /** `depth` is that of the working directory below the mirror's root. `\(...\)\@!` is a negative lookahead. */
 const buildStartupScript = (depth: number): string => `
 set noshelltemp nomodeline backupcopy=yes nowritebackup
+" The app and the simulated hosts use UTF-8, even if the user's locale is another one or is not installed.
+set encoding=utf-8
 if has('win32')
-  set encoding=utf-8 shellslash
+  set shellslash
   ${unixLineEndings}
 endif
 " Lua would search the current directory for modules.

@@ -31,6 +31,17 @@ it.skipIf(!vim || process.platform === 'win32')(
   },
 );
 
+it.skipIf(!vim)('reads UTF-8 although the locale is not installed', () => {
+  const directory = mkdtempSync(join(base, 'locale-'));
+  const cwd = join(directory, 'root');
+  mkdirSync(cwd);
+  const commands = ['+call writefile([&encoding], $CKA_LAB_MIRROR . "/encoding")', '+qall!'];
+  const args = [...prepareVimStartup(directory, '/'), '-u', 'NONE', '-N', '-es', ...commands];
+  spawnSync(vim as string, args, { cwd, env: { CKA_LAB_MIRROR: directory, LANG: 'ko_XX.UTF-8' } });
+
+  expect(readFileSync(join(directory, 'encoding'), 'utf8')).toBe('utf-8\n');
+});
+
 it('converts every path of a command, as in `:!ls %:p %:p:h`', () => {
   const root = '/tmp/mirror/root';
   writeFileSync(join(base, 'rootName'), root);
