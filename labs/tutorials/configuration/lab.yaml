@@ -10,7 +10,7 @@ drills: [dr-cm-literal, dr-secret-generic, dr-secret-decode, dr-set-env-from-cm,
 lab: gen-workloads/configmap
 cleanup:
   - kubectl delete deployment portal --ignore-not-found --wait=false
-  - kubectl delete pod db-client --ignore-not-found --wait=false
+  - kubectl delete pod db-client reporter --ignore-not-found --wait=false
   - kubectl delete configmap portal-settings --ignore-not-found
   - kubectl delete secret db-login portal-api --ignore-not-found
 steps:
@@ -140,6 +140,29 @@ steps:
     explanation: >-
       The password appears just before the prompt, because it has no newline at the end. Base64 is an encoding, not
       encryption. Anyone who has permission to read a Secret can read its values.
+  - id: references
+    title: Variables in a manifest
+    text: A manifest can take all keys of a ConfigMap or Secret as variables, or a single key. Read this example.
+    given: [tutorial/reporter.yaml]
+    solution: cat tutorial/reporter.yaml
+    output: ['secretKeyRef:']
+    explanation: >-
+      `envFrom` creates one variable for each key, with the name of the key. An `env` entry with `valueFrom` takes one
+      key, and can give it another name. For the other kind of object, write `secretRef` or `configMapKeyRef`.
+  - id: variables
+    title: Check both variables
+    text: >-
+      Create the Pod `reporter` from `tutorial/reporter.yaml`, and wait a few seconds for it to start. Then print both of
+      its variables with one `printenv`.
+    hints:
+      - Apply `tutorial/reporter.yaml`. The variables are `COLOR` and `DB_PASSWORD`.
+    solution: |-
+      kubectl apply -f tutorial/reporter.yaml
+      kubectl exec reporter -- printenv COLOR DB_PASSWORD
+    output: ['^(COLOR=)?green$', '^(DB_PASSWORD=)?tulip42$']
+    explanation: >-
+      The manifest never names `COLOR`, which came with `envFrom`. The kubelet decoded the password, and passed it under
+      the name that the `env` entry gives it.
   - id: manifest
     title: Files instead of variables
     text: A ConfigMap or Secret can also appear in a container as files. This requires a manifest. Read this example.

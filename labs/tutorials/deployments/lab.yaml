@@ -183,8 +183,28 @@ steps:
         conditions: [*current, *available]
     explanation: >-
       The Deployment restored the template with `nginx:1.28` and deleted the failing Pod. The restored revision gets the
-      next number. To return to an older version, find its number with `kubectl rollout history`, and add
-      `--to-revision=NUMBER`. To replace the Pods without changing the version, use `kubectl rollout restart`.
+      next number. To replace the Pods without changing the version, use `kubectl rollout restart`.
+  - id: revision
+    title: Roll back to an older revision
+    text: >-
+      Another `undo` would return to the bad image. List the revisions, and choose the first one by its number.
+    solution: |-
+      kubectl rollout history deployment catalog
+      kubectl rollout undo deployment catalog --to-revision=1
+    wrong:
+      previous: kubectl rollout undo deployment catalog
+    eventually: [available]
+    checks:
+      - kind: object
+        resource: deployments.apps
+        namespace: default
+        name: catalog
+        conditions:
+          - {that: 'object.spec.template.spec.containers[0].image == "nginx:1.27"', expect: original}
+          - *available
+    explanation: >-
+      The Deployment runs `nginx:1.27` again. The list had no revision 2, because the last rollback renumbered it. To
+      see the image of a revision before you choose it, add `--revision=NUMBER` to `kubectl rollout history`.
   - id: unavailable
     title: Keep every replica available
     text: >-
@@ -288,3 +308,4 @@ expectations:
   failing: a new Pod (this takes a few seconds)
   four: Deployment checkout with 4 replicas
   probed: Pod warmup is ready
+  original: the image nginx:1.27 in the Pod template

@@ -7,9 +7,10 @@ minutes: 15
 kubernetes: current
 skills: [manifests]
 drills: [dr-vim-delete-to-end, dr-vim-copy-lines, dr-edit-indent, dr-edit-missing-space]
-lab: gen-workloads/update
+lab: gen-workloads/create-deployment
 cleanup:
   - kubectl delete pod sketch poster --ignore-not-found --wait=false
+  - kubectl delete deployment mural --ignore-not-found --wait=false
 steps:
   - id: quit
     title: Open a file and quit
@@ -329,6 +330,41 @@ steps:
     explanation: >-
       The new Pod has your change. This is the fastest way to change such a field in the exam: edit, save, quit, and
       replace the Pod from the copy.
+  - id: generate
+    title: Edit a generated manifest
+    text: >-
+      `--dry-run=client -o yaml` prints a manifest instead of creating the object. Generate one, and rename its container
+      to `web`. Below `replicas`, add `minReadySeconds: 5` and `revisionHistoryLimit: 3`.
+    prepare: [ssh base rm -f /home/candidate/mural.yaml]
+    solution: |-
+      kubectl create deploy mural --image=nginx --dry-run=client -o yaml > mural.yaml
+      vim mural.yaml
+    edit: |2-
+       spec:
+         replicas: 1
+      +  minReadySeconds: 5
+      +  revisionHistoryLimit: 3
+      @@
+             containers:
+             - image: nginx
+      -        name: nginx
+      +        name: web
+               resources: {}
+    wrong:
+      pod-template: |-
+        kubectl create deploy mural --image=nginx --dry-run=client -o yaml > mural.yaml
+        sed -i 's/name: nginx/name: web/; s/^    spec:/&\n      minReadySeconds: 5\n      revisionHistoryLimit: 3/' mural.yaml
+    checks:
+      - kind: file
+        path: mural.yaml
+        as: yaml
+        conditions:
+          - {that: 'value.kind == "Deployment" && value.spec.template.spec.containers[0].name == "web"', expect: container}
+          - {that: 'value.spec.minReadySeconds == 5 && value.spec.revisionHistoryLimit == 3', expect: settings}
+    explanation: >-
+      `kubectl apply -f` would now create the Deployment. Most exam tasks start like this: generate what the flags
+      cover, and add the rest in vim. The Deployment counts a new Pod as available after it has been ready for
+      `minReadySeconds`, and keeps `revisionHistoryLimit` old revisions for rollbacks.
   - id: challenge
     title: 'Your turn: repair a manifest'
     text: >-
@@ -381,3 +417,5 @@ expectations:
   final: Pod sketch with the label stage=final
   replaced: Pod sketch with the working directory /usr
   poster: Pod poster with the variables COLOR=blue and SIZE=large
+  container: a Deployment with the container web in `mural.yaml`
+  settings: minReadySeconds 5 and revisionHistoryLimit 3, aligned with replicas

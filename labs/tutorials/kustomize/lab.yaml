@@ -149,6 +149,44 @@ steps:
     explanation: >-
       The new content has a new hash, so a new ConfigMap was created. Its name is in the Pod template, so the
       Deployment replaces its Pods. The old ConfigMap remains, because `apply` does not delete objects.
+  - id: merge
+    title: Extend the ConfigMap in the overlay
+    text: >-
+      Add `LOG_LEVEL=debug` for dev only. In `tutorial/wiki/dev/kustomization.yaml`, write a `configMapGenerator` like
+      that of the base, with the same name and with `behavior: merge`. Apply the overlay.
+    hints:
+      - >-
+        The entry has three fields: `name: wiki-settings`, `behavior: merge`, and `literals: [LOG_LEVEL=debug]`.
+    solution: |-
+      vim tutorial/wiki/dev/kustomization.yaml
+      kubectl apply -k tutorial/wiki/dev
+    edit: |2-
+      +configMapGenerator:
+      +  - name: wiki-settings
+      +    behavior: merge
+      +    literals:
+      +      - LOG_LEVEL=debug
+    wrong:
+      replaced: |-
+        echo 'configMapGenerator: [{name: wiki-settings, behavior: replace, literals: [LOG_LEVEL=debug]}]' >> tutorial/wiki/dev/kustomization.yaml
+        kubectl apply -k tutorial/wiki/dev
+      base: |-
+        echo '      - LOG_LEVEL=debug' >> tutorial/wiki/base/kustomization.yaml
+        kubectl apply -k tutorial/wiki/dev
+    checks:
+      - kind: file
+        path: tutorial/wiki/dev/kustomization.yaml
+        as: kustomization
+        conditions:
+          - {that: 'value.?configMapGenerator.orValue([]).exists(g, g.?behavior.orValue("") == "merge")', expect: merged}
+      - kind: object
+        resource: configmaps
+        namespace: wiki-dev
+        conditions:
+          - {that: 'objects.exists(c, c.?data.?THEME.hasValue() && c.?data.?LOG_LEVEL.orValue("") == "debug")', expect: debug}
+    explanation: >-
+      The new ConfigMap has `THEME` from the base and `LOG_LEVEL` from the overlay. `behavior: replace` would drop the
+      keys of the base. Without `behavior`, the build fails, because the base already has a ConfigMap with this name.
   - id: patch
     title: Read a patch
     text: >-
@@ -158,20 +196,21 @@ steps:
     output: ['memory: 128Mi']
     explanation: >-
       The kind and the name select the object, with its name in the base. The name of the container selects the entry of
-      that list. Fields that the patch omits are kept. A patch has no effect until the kustomization lists it: `patches:
-      [{path: memory.yaml}]`.
+      that list. Fields that the patch omits are kept. A patch has no effect until the kustomization lists it under
+      `patches`, as `- path: memory.yaml`.
   - id: patched
     title: Use the patch
     text: >-
       Add the patch `memory.yaml` to the dev overlay, and apply it. The file is `tutorial/wiki/dev/kustomization.yaml`.
     hints:
       - >-
-        Add the line `patches: [{path: memory.yaml}]` to the overlay's `kustomization.yaml`.
+        Add the line `patches:` to the overlay's `kustomization.yaml`, and `- path: memory.yaml` below it.
     solution: |-
       vim tutorial/wiki/dev/kustomization.yaml
       kubectl apply -k tutorial/wiki/dev
     edit: |2-
-      +patches: [{path: memory.yaml}]
+      +patches:
+      +  - path: memory.yaml
     wrong:
       imperative: kubectl set resources deployment dev-wiki -n wiki-dev --limits=memory=128Mi
     checks:
@@ -190,8 +229,46 @@ steps:
         conditions:
           - {that: 'limit(mainContainer(object, "nginx"), "memory") == quantity("128Mi")', expect: limit}
     explanation: >-
-      The container has the limit from the patch, and still has the request from the base. A short patch can also be
-      written inside the kustomization, with `patch` instead of `path`.
+      The container has the limit from the patch, and still has the request from the base.
+  - id: operation
+    title: Patch a single field
+    text: >-
+      A patch can also name a `target`, and list JSON patch operations. Read this entry, add it to `patches` in
+      `tutorial/wiki/dev/kustomization.yaml`, and apply the overlay.
+    given: [tutorial/wiki/node-port.yaml]
+    solution: |-
+      cat tutorial/wiki/node-port.yaml
+      vim tutorial/wiki/dev/kustomization.yaml
+      kubectl apply -k tutorial/wiki/dev
+    edit: |2-
+       patches:
+         - path: memory.yaml
+      +  - target:
+      +      kind: Service
+      +      name: wiki
+      +    patch: |
+      +      - op: add
+      +        path: /spec/type
+      +        value: NodePort
+    wrong:
+      imperative: >-
+        kubectl patch service dev-wiki -n wiki-dev -p '{"spec": {"type": "NodePort"}}'
+    checks:
+      - kind: file
+        path: tutorial/wiki/dev/kustomization.yaml
+        as: kustomization
+        conditions:
+          - {that: 'built.exists(o, o.kind == "Service" && o.spec.?type.orValue("") == "NodePort")', expect: operation}
+      - kind: object
+        resource: services
+        namespace: wiki-dev
+        name: dev-wiki
+        conditions:
+          - {that: 'object.spec.type == "NodePort"', expect: exposed}
+    explanation: >-
+      `target` selects the object by its name in the base. The `path` of an operation leads to one field, with a number
+      for an entry of a list: `/spec/ports/0/port`. `add` sets the field whether it exists or not, and `remove` deletes
+      it.
   - id: selectors
     title: Break the overlay
     text: >-
@@ -292,3 +369,7 @@ expectations:
   settings: the overlay sets 3 replicas and the image nginx:1.29
   base: the base has none of the production settings, and keeps nginx:1.27
   deployed: the overlay is applied to the cluster
+  merged: a configMapGenerator with the behavior merge in the dev overlay
+  debug: a ConfigMap in wiki-dev with THEME and LOG_LEVEL=debug
+  operation: the dev overlay builds a Service of the type NodePort
+  exposed: Service dev-wiki has the type NodePort in the cluster

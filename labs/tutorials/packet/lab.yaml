@@ -148,16 +148,34 @@ steps:
       No interface has the cluster IP. It exists only in rules for TCP port 80, and a ping matches none of them. Always
       test a Service on its port.
   - id: challenge
-    title: 'Your turn: the way back'
+    title: 'Your turn: there and back'
     text: >-
-      Replies need a route too. On the node of the Pod `far`, print the route that leads back to the Pod `near`.
+      Trace a request from the Pod `near` to the Service `web`, and save two lines to `hops.txt` in your home directory.
+      One is the rule on the client's node that rewrites the destination to a Pod. The other is the route on that Pod's
+      node that leads back to `near`. `>>` appends to a file.
     challenge: true
-    solution: ssh node02 ip route
+    solution: |-
+      ssh node01 sudo iptables-save | grep default/web | grep DNAT > hops.txt
+      ssh node02 ip route | grep 10.244.1.0 >> hops.txt
     also:
-      get: ssh node02 ip route get 10.244.1.4
+      get: |-
+        ssh node02 ip route get 10.244.1.4 > hops.txt
+        ssh node01 sudo iptables-save | grep 'web.*DNAT' >> hops.txt
     wrong:
-      other-node: ssh node01 ip route
-    output: ['^10\.244\.1\.\S+ via \S+ dev flannel']
+      other-node: |-
+        ssh node01 sudo iptables-save | grep default/web | grep DNAT > hops.txt
+        ssh node01 ip route | grep 10.244.1.0 >> hops.txt
+      everything: |-
+        ssh node01 sudo iptables-save > hops.txt
+        ssh node02 ip route >> hops.txt
+    checks:
+      - kind: file
+        path: hops.txt
+        as: text
+        conditions:
+          - {that: 'value.matches("default/web.*DNAT")', expect: rule}
+          - {that: 'value.matches("10[.]244[.]1[.][0-9/]+ via [0-9.]+ dev flannel")', expect: route}
+          - {that: '!value.contains("KUBE-SVC") && !value.contains("cni0")', expect: only}
     diagram: |
       node01                       node02
       near ─ veth ─ cni0           cni0 ─ veth ─ far
@@ -167,3 +185,7 @@ steps:
       node02 sends packets for the Pods on node01 through the same tunnel. When a connection fails, test the hops in
       order: the name, the cluster IP, a Pod on another node, and a Pod on the same node. The official page is "Virtual
       IPs and Service Proxies" on kubernetes.io.
+expectations:
+  rule: the rule that rewrites the destination of web, in `~/hops.txt`
+  route: the route back to near, in `~/hops.txt`
+  only: no other rules or routes in `~/hops.txt`

@@ -252,25 +252,34 @@ steps:
   - id: challenge
     title: 'Your turn: create a Pod'
     text: >-
-      Create a Pod named `sessions` that runs the image `redis:7` and has the label `tier=cache`. Use a single command or
-      a manifest, as you prefer.
+      Create a Pod named `sessions` with the label `tier=cache` and two containers. One runs the image `redis:7`. The
+      other is named `web`, and runs `nginx:1.27`.
     challenge: true
-    solution: kubectl run sessions --image=redis:7 --labels=tier=cache
+    solution: |-
+      kubectl run sessions --image=redis:7 --labels=tier=cache --dry-run=client -o yaml > sessions.yaml
+      vim sessions.yaml
+      kubectl apply -f sessions.yaml
+    edit: |2-
+           name: sessions
+           resources: {}
+      +  - name: web
+      +    image: nginx:1.27
     remove: kubectl delete pod sessions
     also:
       label: |-
-        kubectl run sessions --image=redis:7
-        kubectl label pod sessions tier=cache
-      manifest: |-
         kubectl run sessions --image=docker.io/library/redis:7 --dry-run=client -o yaml > sessions.yaml
-        sed -i 's/run: sessions/tier: cache/' sessions.yaml
+        sed -i 's/^  containers:/&\n  - {name: web, image: "nginx:1.27"}/' sessions.yaml
         kubectl apply -f sessions.yaml
+        kubectl label pod sessions tier=cache
     wrong:
+      one-container: |-
+        kubectl run sessions --image=redis:7 --labels=tier=cache
       no-label: |-
-        kubectl run sessions --image=redis:7
-      other-image: |-
-        kubectl run sessions --image=nginx --labels=tier=cache
+        kubectl run sessions --image=redis:7 --dry-run=client -o yaml > sessions.yaml
+        sed -i 's/^  containers:/&\n  - {name: web, image: "nginx:1.27"}/' sessions.yaml
+        kubectl apply -f sessions.yaml
     eventually: [ready]
+    skip: 20
     checks:
       - kind: object
         resource: pods
@@ -278,6 +287,10 @@ steps:
         name: sessions
         conditions:
           - {that: 'object.spec.containers.exists(c, c.image.matches("(^|/)redis:7$"))', expect: sessions}
+          - that: >-
+              (object.spec.containers + object.spec.?initContainers.orValue([])).exists(c, c.name == "web" &&
+              c.image.matches("(^|/)nginx:1[.]27$"))
+            expect: second
       - kind: object
         resource: pods
         namespace: default
@@ -286,8 +299,8 @@ steps:
           - {that: 'object.metadata.labels.tier == "cache"', expect: label}
           - *ready
     explanation: >-
-      The Pod is running. Use a single command when its flags cover what you need. Otherwise, generate a manifest with
-      `--dry-run=client -o yaml`, edit it, and apply it. The official page is "Pods" on kubernetes.io.
+      Both containers are running. Use a single command when its flags cover what you need. Otherwise, generate a manifest
+      with `--dry-run=client -o yaml`, edit it, and apply it. The official page is "Pods" on kubernetes.io.
 expectations:
   homepage: Pod homepage with the image nginx:1.27
   ready: the Pod is ready (this takes a few seconds)
@@ -299,3 +312,4 @@ expectations:
   sessions: Pod sessions with the image redis:7
   label: the label tier=cache on Pod sessions
   journal: Pod journal exists
+  second: a container web with the image nginx:1.27 in Pod sessions

@@ -8,7 +8,7 @@ kubernetes: current
 profile: standard
 skills: [kubelet, container-logs, pod-placement]
 drills: [dr-logs-grep]
-lab: ca-component-startup
+lab: ts-kubelet-stopped
 steps:
   - id: watch
     title: Watch a Pod start
@@ -111,16 +111,18 @@ steps:
   - id: stop
     title: Stop the kubelet
     live: components
-    text: Stop the kubelet on node01, where `picky` runs.
-    hints:
-      - Run `sudo systemctl stop kubelet` with `ssh node01`.
-    solution: ssh node01 sudo systemctl stop kubelet
+    text: >-
+      Stop the kubelet on node01, where `picky` runs. `disable` keeps a service from starting at boot, and `--now` also
+      stops it.
+    solution: ssh node01 sudo systemctl disable --now kubelet
     checks:
       - kind: host
         host: node01
         conditions:
           - {that: host.units.kubelet.active != "active", expect: stopped}
-    explanation: The container keeps running. The next two steps show which kubectl commands depend on the kubelet.
+    explanation: >-
+      The container keeps running. The opposite command is `systemctl enable --now`. The next two steps show which kubectl
+      commands depend on the kubelet.
   - id: get
     title: Get the Pod
     text: List the Pod `picky`.
@@ -160,16 +162,20 @@ steps:
     title: 'Your turn: get the log back'
     live: logs
     text: >-
-      Make `kubectl logs` work again for the Pod `picky`, and print its log.
+      Make `kubectl logs` work again for the Pod `picky`, also after a reboot of its node. Then print its log.
     challenge: true
     solution: |-
-      ssh node01 sudo systemctl start kubelet
+      ssh node01 sudo systemctl enable --now kubelet
       kubectl logs picky
     also:
       restart: |-
+        ssh node01 sudo systemctl enable kubelet
         ssh node01 sudo systemctl restart kubelet
         kubectl logs pod/picky --tail=1
     wrong:
+      not-enabled: |-
+        ssh node01 sudo systemctl start kubelet
+        kubectl logs picky
       other-node: |-
         ssh node02 sudo systemctl restart kubelet
         kubectl logs picky
@@ -179,6 +185,7 @@ steps:
         host: node01
         conditions:
           - {that: host.units.kubelet.active == "active", expect: started}
+          - {that: host.units.kubelet.enabled, expect: enabled}
     explanation: >-
       The kubelet and the API server call each other. The kubelet calls the API server to watch its Pods and to report
       their status. The API server calls the kubelet for `logs`, `exec` and `port-forward`. Either direction can fail
@@ -189,3 +196,4 @@ expectations:
   running: Pod picky is running (this takes a few seconds)
   stopped: the kubelet on node01 is stopped
   started: the kubelet on node01 is running
+  enabled: the kubelet on node01 starts at boot

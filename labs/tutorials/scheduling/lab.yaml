@@ -13,12 +13,10 @@ cleanup:
   - kubectl delete pod trainer archiver --ignore-not-found --wait=false
   - kubectl delete priorityclass indexing --ignore-not-found
   - kubectl label node node01 disk-
-  - kubectl label node node02 accelerator-
 reset:
   - kubectl taint node node01 team-
   - kubectl taint node node02 team-
   - kubectl label node node02 disk-
-  - kubectl label node node01 accelerator-
 steps:
   - id: selector
     title: Require a kind of node
@@ -307,20 +305,45 @@ steps:
       two built-in `system-` classes.
   - id: challenge
     title: 'Your turn: get a Pod scheduled'
-    text: The new Pod `trainer` is `Pending`. Find out why, and get it running on node02.
+    text: >-
+      The new Pod `trainer`, from `tutorial/trainer.yaml`, is `Pending`. Replace it with one that runs on controlplane,
+      cannot be scheduled on another node, and still requests some CPU. Do not change the taints of any node.
     given: [tutorial/trainer.yaml]
     prepare: [kubectl apply -f tutorial/trainer.yaml]
     challenge: true
-    solution: kubectl label node node02 accelerator=gpu
+    solution: |-
+      vim tutorial/trainer.yaml
+      kubectl replace --force -f tutorial/trainer.yaml
+    edit: |2-
+      -        requests: {cpu: 8}
+      +        requests: {cpu: 100m}
+      +  nodeSelector: {kubernetes.io/hostname: controlplane}
+      +  tolerations:
+      +    - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
     also:
-      hostname: |-
-        sed -i 's|accelerator: gpu|kubernetes.io/hostname: node02|' tutorial/trainer.yaml
+      affinity: |-
+        sed -i 's/cpu: 8/cpu: 50m/' tutorial/trainer.yaml
+        echo '  tolerations: [{operator: Exists}]' >> tutorial/trainer.yaml
+        echo '  affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: node-role.kubernetes.io/control-plane, operator: Exists}]}]}}}' >> tutorial/trainer.yaml
         kubectl replace --force -f tutorial/trainer.yaml
     wrong:
-      other-node: |-
-        kubectl label node node01 accelerator=gpu
-      other-label: |-
-        kubectl label node node02 disk=ssd
+      node-name: |-
+        sed -i 's/cpu: 8/cpu: 100m/' tutorial/trainer.yaml
+        echo '  nodeName: controlplane' >> tutorial/trainer.yaml
+        kubectl replace --force -f tutorial/trainer.yaml
+      no-toleration: |-
+        sed -i 's/cpu: 8/cpu: 100m/' tutorial/trainer.yaml
+        echo '  nodeSelector: {kubernetes.io/hostname: controlplane}' >> tutorial/trainer.yaml
+        kubectl replace --force -f tutorial/trainer.yaml
+      no-selector: |-
+        sed -i 's/cpu: 8/cpu: 100m/' tutorial/trainer.yaml
+        echo '  tolerations: [{operator: Exists}]' >> tutorial/trainer.yaml
+        kubectl replace --force -f tutorial/trainer.yaml
+      no-request: |-
+        sed -i '/resources:/,$d' tutorial/trainer.yaml
+        echo '  tolerations: [{operator: Exists}]' >> tutorial/trainer.yaml
+        echo '  nodeSelector: {kubernetes.io/hostname: controlplane}' >> tutorial/trainer.yaml
+        kubectl replace --force -f tutorial/trainer.yaml
     eventually: [running]
     checks:
       - kind: object
@@ -328,11 +351,18 @@ steps:
         namespace: default
         name: trainer
         conditions:
-          - {that: 'nodeName(object) == "node02"', expect: placed}
+          - {that: 'nodeName(object) == "controlplane"', expect: placed}
+          - that: >-
+              size(object.spec.?nodeSelector.orValue({})) > 0 ||
+              object.spec.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.hasValue()
+            expect: selected
+          - {that: 'object.spec.tolerations.exists(t, t.?key.orValue("") in ["", "node-role.kubernetes.io/control-plane"])', expect: tolerant}
+          - {that: 'object.spec.containers.exists(c, c.resources.?requests.?cpu.orValue("0") != "0")', expect: requested}
           - {that: 'object.status.phase == "Running"', expect: running}
     explanation: >-
-      The Pod is running on node02. For any `Pending` Pod, read the `FailedScheduling` event, and then change either the
-      Pod's requirements or the nodes. The official page is "Assigning Pods to Nodes" on kubernetes.io.
+      The Pod needed all three: a request that fits, a toleration that permits the node, and a rule that selects it. For
+      any `Pending` Pod, read the `FailedScheduling` event, and then change either the Pod's requirements or the nodes.
+      The official page is "Assigning Pods to Nodes" on kubernetes.io.
 expectations:
   priority: PriorityClass indexing with the value 1000
   prioritized: priorityClassName indexing in the Pod template of indexer
@@ -343,4 +373,7 @@ expectations:
   toleration: a toleration in Deployment indexer
   untainted: node01 without the taint team
   required: Pod archiver with a required node affinity for disk In ssd, nvme
-  placed: Pod trainer is assigned to node02
+  placed: Pod trainer is assigned to controlplane
+  selected: a node selector or a required node affinity in Pod trainer
+  tolerant: Pod trainer tolerates the taint of controlplane
+  requested: a CPU request in Pod trainer

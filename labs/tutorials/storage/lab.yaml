@@ -11,7 +11,7 @@ lab: st-static-pv-pod
 cleanup:
   - kubectl delete pod notebook archiver --ignore-not-found --wait=false
   - kubectl delete pvc notes photos archive --ignore-not-found --wait=false
-  - kubectl delete pv photos --ignore-not-found --wait=false
+  - kubectl delete pv photos vault --ignore-not-found --wait=false
 steps:
   - id: write
     title: Write a file in a container
@@ -219,41 +219,60 @@ steps:
   - id: challenge
     title: 'Your turn: provide storage for a Pod'
     text: >-
-      The new Pod `archiver` is `Pending`, because the PVC that it uses does not exist. Find the name of that PVC, and
-      create it with a size of `2Gi`.
+      The new Pod `archiver` is `Pending`, because the PVC that it uses does not exist. Create a PV named `vault` with
+      `2Gi` and the host path `/srv/vault`. Then create the PVC, so that it binds to this PV.
     given: [tutorial/archiver.yaml]
-    prepare: [kubectl apply -f tutorial/archiver.yaml]
+    prepare:
+      - kubectl apply -f tutorial/archiver.yaml
+      - ssh base rm -f /home/candidate/vault.yaml
     challenge: true
     solution: |-
-      vim tutorial/pvc.yaml
-      kubectl apply -f tutorial/pvc.yaml
+      vim vault.yaml
+      kubectl apply -f vault.yaml
     edit: |2-
-      -  name: notes
-      +  name: archive
-      @@
-      -      storage: 1Gi
-      +      storage: 2Gi
-    remove: kubectl delete pvc archive
+      +apiVersion: v1
+      +kind: PersistentVolume
+      +metadata: {name: vault}
+      +spec:
+      +  storageClassName: manual
+      +  capacity: {storage: 2Gi}
+      +  accessModes: [ReadWriteOnce]
+      +  hostPath: {path: /srv/vault}
+      +---
+      +apiVersion: v1
+      +kind: PersistentVolumeClaim
+      +metadata: {name: archive}
+      +spec:
+      +  storageClassName: manual
+      +  accessModes: [ReadWriteOnce]
+      +  resources: {requests: {storage: 2Gi}}
     also:
-      json: >-
-        echo
-        '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"archive"},"spec":{"storageClassName":"local-path",
-        "accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"2048Mi"}}}}' | kubectl create -f -
+      copied: |-
+        sed 's/photos/vault/; s/1Gi/2048Mi/' tutorial/photos-pv.yaml | kubectl apply -f -
+        sed 's/photos/archive/; s/Many/Once/' tutorial/photos-pvc.yaml | kubectl apply -f -
     wrong:
+      default-class: |-
+        sed 's/photos/vault/; s/1Gi/2Gi/' tutorial/photos-pv.yaml | kubectl apply -f -
+        sed 's/notes/archive/; s/1Gi/2Gi/' tutorial/pvc.yaml | kubectl apply -f -
       size: |-
-        sed -i 's/notes/archive/' tutorial/pvc.yaml
-        kubectl apply -f tutorial/pvc.yaml
-      name: |-
-        sed -i 's/1Gi/2Gi/' tutorial/pvc.yaml
-        kubectl apply -f tutorial/pvc.yaml
+        sed 's/photos/vault/' tutorial/photos-pv.yaml | kubectl apply -f -
+        sed 's/photos/archive/; s/Many/Once/' tutorial/photos-pvc.yaml | kubectl apply -f -
     eventually: [running]
     checks:
+      - kind: object
+        resource: persistentvolumes
+        name: vault
+        conditions:
+          - that: >-
+              quantity(object.spec.capacity.storage).compareTo(quantity("2Gi")) == 0 &&
+              object.spec.?hostPath.?path.orValue("").matches("^/srv/vault/?$")
+            expect: vault
       - kind: object
         resource: persistentvolumeclaims
         namespace: default
         name: archive
         conditions:
-          - {that: 'quantity(object.spec.resources.requests.storage).compareTo(quantity("2Gi")) == 0', expect: archive}
+          - {that: 'object.spec.?volumeName.orValue("") == "vault"', expect: archive}
       - kind: object
         resource: pods
         namespace: default
@@ -268,5 +287,6 @@ expectations:
   running: the Pod is running (this takes a few seconds)
   deleted: the PVC notes is deleted
   reclaimed: the PV is deleted (this takes a few seconds)
-  archive: the PVC that the Pod uses, with a size of 2Gi
+  archive: the PVC that the Pod uses, bound to the PV vault
   photos: the PVC photos with the access mode of the PV, and bound to it
+  vault: PV vault with 2Gi and the host path /srv/vault

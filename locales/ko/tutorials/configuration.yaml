@@ -67,6 +67,22 @@ steps:
     explanation: >-
       비밀번호 끝에 줄 바꿈이 없어서 프롬프트 바로 앞에 표시됩니다. base64는 암호화가 아니라 인코딩입니다. 시크릿을
       읽을 권한이 있으면 누구나 값을 읽을 수 있습니다.
+  references:
+    title: 매니페스트의 환경 변수
+    text: 매니페스트에서는 컨피그맵이나 시크릿의 모든 키, 또는 키 하나를 변수로 가져올 수 있습니다. 예제를 읽어 보세요.
+    explanation: >-
+      `envFrom`은 키마다 같은 이름의 변수를 만듭니다. `valueFrom`이 있는 `env` 항목은 키 하나를 가져오며 다른 이름을
+      붙일 수 있습니다. 오브젝트 종류가 반대이면 `secretRef`나 `configMapKeyRef`를 씁니다.
+  variables:
+    title: 두 변수 확인하기
+    text: >-
+      `tutorial/reporter.yaml`로 `reporter` 파드를 생성하고 시작될 때까지 몇 초 기다리세요. 그다음 `printenv` 한 번으로 두
+      변수를 모두 출력하세요.
+    hints: >-
+      `tutorial/reporter.yaml`을 적용하세요. 변수는 `COLOR`와 `DB_PASSWORD`입니다.
+    explanation: >-
+      `COLOR`는 매니페스트에 이름이 없지만 `envFrom`으로 전달되었습니다. 비밀번호는 kubelet이 디코딩해서 `env` 항목에 지정된
+      이름으로 전달했습니다.
   manifest:
     title: 변수 대신 파일
     text: >-

@@ -95,9 +95,15 @@ steps:
     title: 롤백하기
     text: 이전 리비전으로 되돌리세요.
     explanation: >-
-      디플로이먼트가 `nginx:1.28` 템플릿을 복원하고 실패한 파드를 삭제했습니다. 복원된 리비전은 다음 번호를 받습니다. 더
-      오래된 버전으로 되돌리려면 `kubectl rollout history`로 번호를 찾고 `--to-revision=번호`를 추가하세요. 버전을
+      디플로이먼트가 `nginx:1.28` 템플릿을 복원하고 실패한 파드를 삭제했습니다. 복원된 리비전은 다음 번호를 받습니다.
+      버전을
       바꾸지 않고 파드만 교체하려면 `kubectl rollout restart`를 사용합니다.
+  revision:
+    title: 더 오래된 리비전으로 롤백하기
+    text: 한 번 더 `undo`를 실행하면 잘못된 이미지로 돌아갑니다. 리비전을 나열하고 첫 리비전을 번호로 선택하세요.
+    explanation: >-
+      디플로이먼트가 다시 `nginx:1.27`을 실행합니다. 직전 롤백에서 번호가 바뀌었으므로 목록에 리비전 2는 없었습니다.
+      선택하기 전에 리비전의 이미지를 보려면 `kubectl rollout history`에 `--revision=번호`를 추가하세요.
   unavailable:
     title: 모든 레플리카 유지하기
     text: >-
@@ -147,3 +153,4 @@ expectations:
   failing: 새 파드(몇 초 걸립니다)
   four: 레플리카가 4개인 checkout 디플로이먼트
   probed: 준비된 warmup 파드
+  original: 파드 템플릿의 nginx:1.27 이미지

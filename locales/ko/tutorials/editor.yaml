@@ -131,6 +131,15 @@ steps:
     explanation: >-
       새 파드에 변경이 반영되었습니다. 시험에서 이런 필드를 바꾸는 가장 빠른 방법입니다. 편집하고, 저장하고, 나온 뒤 사본으로 파드를
       교체하세요.
+  generate:
+    title: 생성한 매니페스트 편집하기
+    text: >-
+      `--dry-run=client -o yaml`은 오브젝트를 만들지 않고 매니페스트만 출력합니다. 매니페스트를 생성하고 컨테이너 이름을
+      `web`으로 바꾸세요. `replicas` 아래에 `minReadySeconds: 5`와 `revisionHistoryLimit: 3`을 추가하세요.
+    explanation: >-
+      이제 `kubectl apply -f`로 디플로이먼트를 만들 수 있습니다. 시험 문제는 대부분 이렇게 시작합니다. 플래그로 되는
+      부분은 생성하고 나머지는 vim에서 추가합니다. 디플로이먼트는 새 파드가 `minReadySeconds` 동안 준비 상태여야 사용
+      가능하다고 보고, 롤백에 쓸 이전 리비전을 `revisionHistoryLimit`개 보관합니다.
   challenge:
     title: '직접 해 보기: 매니페스트 고치기'
     text: >-
@@ -153,3 +162,5 @@ expectations:
   final: stage=final 레이블이 있는 sketch 파드
   replaced: 작업 디렉터리가 /usr인 sketch 파드
   poster: COLOR=blue, SIZE=large 변수가 있는 poster 파드
+  container: 컨테이너 이름이 web인 `mural.yaml`의 디플로이먼트
+  settings: replicas와 줄을 맞춘 minReadySeconds 5, revisionHistoryLimit 3

@@ -77,22 +77,39 @@ steps:
     explanation: >-
       내용이 바뀌면 해시도 바뀌므로 새 컨피그맵이 생성되었습니다. 그 이름이 파드 템플릿에 들어 있어서 디플로이먼트가
       파드를 교체합니다. `apply`는 오브젝트를 삭제하지 않으므로 이전 컨피그맵은 남습니다.
+  merge:
+    title: 오버레이에서 컨피그맵 확장하기
+    text: >-
+      dev에만 `LOG_LEVEL=debug`를 추가하세요. `tutorial/wiki/dev/kustomization.yaml`에 베이스와 이름이 같고
+      `behavior: merge`가 있는 `configMapGenerator`를 작성한 뒤 오버레이를 적용하세요.
+    hints: >-
+      항목의 필드는 `name: wiki-settings`, `behavior: merge`, `literals: [LOG_LEVEL=debug]` 세 개입니다.
+    explanation: >-
+      새 컨피그맵에는 베이스의 `THEME`과 오버레이의 `LOG_LEVEL`이 있습니다. `behavior: replace`는 베이스의 키를 버립니다.
+      `behavior`가 없으면 베이스에 같은 이름의 컨피그맵이 있으므로 빌드가 실패합니다.
   patch:
     title: 패치 읽기
     text: 그 밖의 변경에는 패치를 작성합니다. 패치는 Kustomize가 베이스의 오브젝트에 병합하는 부분 매니페스트입니다.
     explanation: >-
       종류와 이름(베이스에서의 이름)으로 오브젝트를 선택하고, 컨테이너 이름으로 리스트의 항목을 선택합니다. 패치에 없는
-      필드는 유지됩니다. 패치는 kustomization에 적어야 효과가 있습니다: `patches: [{path: memory.yaml}]`
+      필드는 유지됩니다. 패치는 kustomization의 `patches` 아래에 `- path: memory.yaml`로 적어야 효과가 있습니다.
   patched:
     title: 패치 사용하기
     text: >-
       dev 오버레이에 `memory.yaml` 패치를 추가하고 적용하세요. 파일은
       `tutorial/wiki/dev/kustomization.yaml`입니다.
     hints: >-
-      오버레이의 `kustomization.yaml`에 `patches: [{path: memory.yaml}]` 줄을 추가하세요.
+      오버레이의 `kustomization.yaml`에 `patches:` 줄을 추가하고 그 아래에 `- path: memory.yaml`을 적으세요.
     explanation: >-
-      컨테이너에는 패치의 상한이 추가되었고 베이스의 요청량도 그대로 있습니다. 짧은 패치는 `path` 대신 `patch`를 써서
-      kustomization 안에 직접 적을 수도 있습니다.
+      컨테이너에는 패치의 상한이 추가되었고 베이스의 요청량도 그대로 있습니다.
+  operation:
+    title: 필드 하나 패치하기
+    text: >-
+      패치는 `target`을 지정하고 JSON 패치 연산을 나열할 수도 있습니다. 이 항목을 읽고
+      `tutorial/wiki/dev/kustomization.yaml`의 `patches`에 추가한 뒤 오버레이를 적용하세요.
+    explanation: >-
+      `target`은 베이스에서의 이름으로 오브젝트를 선택합니다. 연산의 `path`는 필드 하나를 가리키며, 리스트 항목은
+      `/spec/ports/0/port`처럼 번호로 씁니다. `add`는 필드가 있든 없든 값을 설정하고, `remove`는 필드를 삭제합니다.
   selectors:
     title: 오버레이 고장 내기
     text: >-
@@ -130,3 +147,7 @@ expectations:
   settings: 오버레이가 레플리카 3개와 nginx:1.29 이미지 설정
   base: 베이스에 프로덕션 설정이 없고 nginx:1.27 유지
   deployed: 오버레이를 클러스터에 적용
+  merged: dev 오버레이에 behavior가 merge인 configMapGenerator
+  debug: wiki-dev에 THEME과 LOG_LEVEL=debug가 있는 컨피그맵
+  operation: dev 오버레이가 NodePort 타입의 서비스를 빌드
+  exposed: 클러스터의 dev-wiki 서비스가 NodePort 타입

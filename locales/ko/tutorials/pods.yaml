@@ -140,10 +140,10 @@ steps:
   challenge:
     title: '직접 해 보기: 파드 생성하기'
     text: >-
-      `redis:7` 이미지를 실행하고 `tier=cache` 레이블이 있는 `sessions` 파드를 생성하세요. 명령 하나로 해도 되고
-      매니페스트를 사용해도 됩니다.
+      `tier=cache` 레이블과 컨테이너 두 개가 있는 `sessions` 파드를 생성하세요. 하나는 `redis:7` 이미지를 실행합니다. 다른
+      하나는 이름이 `web`이고 `nginx:1.27`을 실행합니다.
     explanation: >-
-      파드가 실행 중입니다. 플래그로 충분하면 명령 하나를 사용하세요. 그렇지 않으면 `--dry-run=client -o yaml`로
+      두 컨테이너가 실행 중입니다. 플래그로 충분하면 명령 하나를 사용하세요. 그렇지 않으면 `--dry-run=client -o yaml`로
       매니페스트를 생성하고 편집해서 적용하세요. 공식 문서는 kubernetes.io의 "Pods"입니다.
 expectations:
   homepage: nginx:1.27 이미지를 사용하는 homepage 파드
@@ -156,3 +156,4 @@ expectations:
   sessions: redis:7 이미지를 사용하는 sessions 파드
   label: sessions 파드의 tier=cache 레이블
   journal: journal 파드 생성
+  second: sessions 파드에서 nginx:1.27 이미지를 사용하는 web 컨테이너

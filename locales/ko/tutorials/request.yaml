@@ -64,10 +64,11 @@ steps:
   stop:
     title: kubelet 중지하기
     text: >-
-      `picky`가 실행 중인 node01의 kubelet을 중지하세요.
-    hints: >-
-      `ssh node01`로 `sudo systemctl stop kubelet`을 실행하세요.
-    explanation: 컨테이너는 계속 실행됩니다. 다음 두 단계에서 어떤 kubectl 명령이 kubelet에 의존하는지 확인합니다.
+      `picky`가 실행 중인 node01의 kubelet을 중지하세요. `disable`은 부팅 시 서비스가 시작되지 않게 하고, `--now`는 지금
+      바로 중지합니다.
+    explanation: >-
+      컨테이너는 계속 실행됩니다. 반대 명령은 `systemctl enable --now`입니다. 다음 두 단계에서 어떤 kubectl 명령이 kubelet에
+      의존하는지 확인합니다.
   get:
     title: 파드 조회하기
     text: >-
@@ -103,7 +104,7 @@ steps:
   challenge:
     title: '직접 해 보기: 로그 되찾기'
     text: >-
-      `picky` 파드에 `kubectl logs`가 다시 동작하게 하고 로그를 출력하세요.
+      `picky` 파드에 `kubectl logs`가 다시 동작하게 하세요. 노드를 재부팅한 뒤에도 동작해야 합니다. 그다음 로그를 출력하세요.
     explanation: >-
       kubelet과 API 서버는 서로를 호출합니다. kubelet은 파드를 워치하고 상태를 보고하려고 API 서버를 호출하고, API
       서버는 `logs`, `exec`, `port-forward`를 위해 kubelet을 호출합니다. 한쪽만 실패할 수도 있습니다. 공식 문서는
@@ -114,3 +115,4 @@ expectations:
   running: picky 파드가 실행 중임(몇 초 걸립니다)
   stopped: node01의 kubelet이 중지됨
   started: node01의 kubelet이 실행 중임
+  enabled: node01의 kubelet이 부팅 시 시작됨

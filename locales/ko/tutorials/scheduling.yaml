@@ -146,10 +146,13 @@ steps:
       표시됩니다.
   challenge:
     title: '직접 해 보기: 파드 스케줄링하기'
-    text: 새 `trainer` 파드가 `Pending` 상태입니다. 원인을 찾아 node02에서 실행되게 하세요.
+    text: >-
+      `tutorial/trainer.yaml`로 만든 새 `trainer` 파드가 `Pending` 상태입니다. controlplane에서 실행되고, 다른 노드에는
+      스케줄링될 수 없으며, CPU 요청은 남아 있는 파드로 교체하세요. 노드의 테인트는 변경하지 마세요.
     explanation: >-
-      파드가 node02에서 실행 중입니다. `Pending` 파드가 있으면 `FailedScheduling` 이벤트를 읽은 다음, 파드의 요구
-      사항이나 노드를 변경하세요. 공식 문서는 kubernetes.io의 "Assigning Pods to Nodes"입니다.
+      노드에 맞는 요청, 노드를 허용하는 톨러레이션, 노드를 선택하는 규칙이 모두 필요했습니다. `Pending` 파드가 있으면
+      `FailedScheduling` 이벤트를 읽은 다음, 파드의 요구 사항이나 노드를 변경하세요. 공식 문서는 kubernetes.io의
+      "Assigning Pods to Nodes"입니다.
 expectations:
   priority: 값이 1000인 indexing 프라이어리티클래스
   prioritized: indexer 파드 템플릿의 priorityClassName 값 indexing
@@ -160,4 +163,7 @@ expectations:
   toleration: 톨러레이션이 있는 indexer 디플로이먼트
   untainted: team 테인트가 없는 node01
   required: disk In ssd, nvme 노드 어피니티가 필수인 archiver 파드
-  placed: node02에 할당된 trainer 파드
+  placed: controlplane에 할당된 trainer 파드
+  selected: trainer 파드의 노드 셀렉터 또는 필수 노드 어피니티
+  tolerant: controlplane의 테인트에 대한 trainer 파드의 톨러레이션
+  requested: trainer 파드의 CPU 요청

@@ -130,7 +130,8 @@ steps:
   challenge:
     title: '직접 해 보기: 파드에 스토리지 제공하기'
     text: >-
-      새 `archiver` 파드는 사용하는 PVC가 없어서 `Pending` 상태입니다. 그 PVC의 이름을 찾아 `2Gi` 크기로 생성하세요.
+      새 `archiver` 파드는 사용하는 PVC가 없어서 `Pending` 상태입니다. 크기가 `2Gi`이고 호스트 경로가 `/srv/vault`인
+      `vault` PV를 생성하세요. 그다음 이 PV에 바인딩되도록 PVC를 생성하세요.
     explanation: >-
       PVC가 바인딩되었고 파드가 실행 중입니다. 파드가 스토리지를 기다리면 파드에서 PVC로, 다시 스토리지클래스나 PV로
       따라가세요. PVC가 바인딩되지 않는 이유는 `kubectl describe pvc`로 확인합니다. 공식 문서는 kubernetes.io의
@@ -140,5 +141,6 @@ expectations:
   running: 실행 중인 파드(몇 초 걸립니다)
   deleted: notes PVC 삭제
   reclaimed: PV 삭제(몇 초 걸립니다)
-  archive: 파드가 사용하는 2Gi 크기의 PVC
+  archive: 파드가 사용하며 vault PV에 바인딩된 PVC
   photos: PV와 접근 모드가 같고 그 PV에 바인딩된 photos PVC
+  vault: 크기가 2Gi이고 호스트 경로가 /srv/vault인 vault PV

@@ -2,6 +2,8 @@ apiVersion: v1
 kind: Pod
 metadata: {name: trainer}
 spec:
-  nodeSelector: {accelerator: gpu}
   containers:
-    - {name: nginx, image: 'nginx:1.27'}
+    - name: nginx
+      image: nginx:1.27
+      resources:
+        requests: {cpu: 8}
