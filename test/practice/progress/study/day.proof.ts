@@ -77,7 +77,7 @@ it.each(['new', 'some'] as const)("tomorrow's list is as announced at every hour
 });
 
 it('an extra lab neither takes the place of a started tutorial nor adds drills', () => {
-  const student = studentWith({ experience: 'new', minutes: 10 }).study(1);
+  const student = studentWith({ experience: 'new', minutes: 10 }).study(2);
   const before = listItems(student);
   expect(before.map(({ kind }) => kind)).toEqual(['tutorial', 'drill']);
   const tutorial = student.session.tutorial.find(before[0]?.id);

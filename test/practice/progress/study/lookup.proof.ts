@@ -8,7 +8,10 @@ it('offers a lookup drill after the course, and postpones only the one that is s
   const catalog = readBuiltInCatalog();
   const student = new Student({}, catalog);
   student.progress.setGoal({ experience: 'new', minutes: 90 });
-  for (const { id } of catalog.tutorials) student.complete({ kind: 'tutorial', id });
+  // These records start no units, whose labs would fill the days.
+  student.store.changeProgress((draft) => {
+    draft.tutorials = Object.fromEntries(catalog.tutorials.map(({ id }) => [id, { finishedAt: student.now }]));
+  });
   const findOffer = (): string | undefined =>
     student.progress.plan().items.find((item) => isPending(item) && item.cause.kind === 'lookup-drill')?.id;
   student.sleep();
