@@ -142,6 +142,7 @@ home:
     omitted-items:
       one: You left out {count} requirement. Practice comparing an answer with its task.
       other: You left out {count} requirements. Practice comparing an answer with its task.
+    unit-test: 'You finished a tutorial on "{skill}" {when}. A test shows what you have retained.'
     untaught-test: This lab teaches what a test of "{skill}" needs.
     missed-drills: You missed these drills last time.
   domains:
@@ -1066,6 +1067,12 @@ actions:
     finish:
       label: Finish
       help: Finish the tutorial and delete its objects
+    testOut:
+      label: I know this
+      help: Go to the final challenge. Passing it finishes the tutorial, without stars
+    teachMe:
+      label: Teach me
+      help: Take the tutorial from its first step
     skipStep:
       label: 'Skip'
       help: 'Have this step completed for you'
@@ -1583,6 +1590,7 @@ drill:
   returnsNextRound: The drill returns in the next round.
   notYet: Not yet.
   finding: 'Expected: {expected}. Found: {found}.'
+  count: '{done} of {attempted} done'
   totals: '{done} of {attempted} done, {inPar} within target'
   totalsWithSpeed: '{done} of {attempted} done, {inPar} within target, speed {speed}'
   previous: 'Previous round: {totals}'
@@ -1670,6 +1678,13 @@ tutorial:
   unexpectedOutput: Not complete yet. The step needs a different output. Press {hintKey} for a hint.
   challenge: 'Choose the commands yourself. Press {hintKey} for a hint.'
   task: Solve this task on your own.
+  testingOut:
+    task: Solve this task on your own to finish the tutorial.
+    notYet: The challenge is not complete yet.
+    unexpectedOutput: Not complete yet. The challenge needs a different output.
+    stalled: Waiting has not helped. Check your work, or restart the step ({menuKey} r).
+    failed: The command failed. Read its error message.
+    broken: Pod {name} cannot start. Find the cause, or restart the step ({menuKey} r).
   confirmRestartOwn: Restart the tutorial on a new cluster? Your sandbox is kept.
   derivedHint:
     demonstration: 'Type {commands} with the arguments that are shown. Tab completes a name, and ↑ recalls a command so that you can correct it.'

@@ -131,6 +131,7 @@ home:
     warm-up: 오늘이 시험일입니다. 명령 몇 개로 손만 풀고, 새로운 것은 시작하지 마세요.
     omitted-items:
       other: 요구 사항 {count}개를 빠뜨렸습니다. 답안을 문제와 대조하는 연습을 하세요.
+    unit-test: '{when} 튜토리얼에서 "{skill}" 역량을 배웠습니다. 얼마나 기억하는지 테스트로 확인합니다.'
     untaught-test: '"{skill}" 테스트에 필요한 내용을 익히는 랩입니다.'
     missed-drills: 지난번에 놓친 드릴입니다.
   domains:
@@ -996,6 +997,12 @@ actions:
     finish:
       label: 마치기
       help: 튜토리얼을 마치고 오브젝트 삭제
+    testOut:
+      label: 이미 알아요
+      help: 마지막 도전 과제로 갑니다. 통과하면 별 없이 튜토리얼을 마칩니다
+    teachMe:
+      label: 처음부터 배우기
+      help: 튜토리얼을 첫 단계부터 진행합니다
     skipStep:
       label: '건너뛰기'
       help: '이 단계를 자동으로 완료합니다'
@@ -1500,6 +1507,7 @@ drill:
   returnsNextRound: 이 드릴은 다음 라운드에서 다시 나옵니다.
   notYet: 아직 아닙니다.
   finding: '기댓값: {expected}. 실제 값: {found}.'
+  count: '{attempted}개 중 {done}개 완료'
   totals: '{attempted}개 중 {done}개 완료, 목표 시간 내 {inPar}개'
   totalsWithSpeed: '{attempted}개 중 {done}개 완료, 목표 시간 내 {inPar}개, 속도 {speed}'
   previous: '이전 라운드: {totals}'
@@ -1581,6 +1589,13 @@ tutorial:
   unexpectedOutput: 아직 완료되지 않았습니다. 출력이 이 단계에서 기대한 것과 다릅니다. 힌트({hintKey})를 보세요.
   challenge: '명령을 직접 작성하세요. 힌트를 보려면 {hintKey} 키를 누르세요.'
   task: 도움 없이 직접 풀어 보세요.
+  testingOut:
+    task: 도움 없이 풀면 튜토리얼을 마칩니다.
+    notYet: 아직 도전 과제를 완료하지 않았습니다.
+    unexpectedOutput: 아직 완료되지 않았습니다. 출력이 도전 과제에서 기대한 것과 다릅니다.
+    stalled: 기다려도 해결되지 않습니다. 작업을 확인하거나 단계를 다시 시작({menuKey} r)하세요.
+    failed: 명령이 실패했습니다. 오류 메시지를 읽어 보세요.
+    broken: '{name} 파드가 시작되지 않습니다. 원인을 찾거나 단계를 다시 시작({menuKey} r)하세요.'
   confirmRestartOwn: 새 클러스터에서 다시 시작할까요? 샌드박스는 유지됩니다.
   derivedHint:
     demonstration: '{commands} 명령을 표시된 인수와 함께 입력하세요. Tab 키로 이름을 자동 완성하고, ↑ 키로 이전 명령을 불러와 고칠 수 있습니다.'

@@ -1,7 +1,7 @@
 // The public API for saved progress: attempts, results, positions, and their migrations.
 
 export type { LabAttempt } from './attempt.ts';
-export { isPlausibleTime } from './durations.ts';
+export { isPlausibleTime, maxIdleTime } from './durations.ts';
 export {
   type ExamRecord,
   hasPointsOrTime,
@@ -41,9 +41,11 @@ export { findReservingExam, isUnseenExam, listOfferedLabs } from './reservedExam
 export type { RunningExam, RunningTask } from './runningExam.ts';
 export { validateProgress } from './schema.ts';
 export {
+  ensureTutorialRecord,
   findReplacementStep,
   finishTutorial,
   forgetTutorialPositions,
+  listFinishTimes,
   positionAt,
   type StepPosition,
   saveTutorialPosition,

@@ -44,6 +44,8 @@ export interface DrillRun {
   keys: number;
   /** Whether it was solved without a hint or taking an answer back. Missing in saves from before 1.2. */
   firstTry?: boolean;
+  /** A beginner had never solved the drill, so a slow answer is no miss. */
+  ignoresSpeed?: boolean;
   /** In a sprint, the target in seconds, so that a later change of the target leaves its speed unchanged. */
   par?: number;
   /** The run's round, and its seed if the user chose one. Missing in saves from older versions. */

@@ -154,7 +154,19 @@ const schema = shape(
         minutes: { type: 'integer', ...dailyMinutesRange },
       },
     ),
-    tutorials: { type: 'object', additionalProperties: shape({}, { finishedAt: count, firstFinishedAt: count }) },
+    tutorials: {
+      type: 'object',
+      additionalProperties: shape(
+        {},
+        {
+          finishedAt: count,
+          firstFinishedAt: count,
+          testedOutAt: count,
+          unitStartedAt: count,
+          worked: shape({ at: count, time: duration }),
+        },
+      ),
+    },
     readPages: { type: 'object', additionalProperties: count },
     attempts,
     finalChecks: attempts,
@@ -165,6 +177,7 @@ const schema = shape(
           round: shape({ name: text, at: count }, { seed: count, minRight: count }),
           repeat: bool,
           firstTry: bool,
+          ignoresSpeed: bool,
           par: count,
           slips,
         },

@@ -43,6 +43,14 @@ interface TutorialRecord {
   finishedAt?: Instant;
   /** Set once the tutorial has been repeated. It is 0 if an early release saved no date. */
   firstFinishedAt?: Instant;
+  /** When the user passed the challenge without the earlier steps. The two dates above are those of whole runs. */
+  testedOutAt?: Instant;
+  /** Set while the user is at the challenge after choosing "I know this". */
+  isTestingOut?: true;
+  /** When the tutorial was first finished in either way, which its lab and its test follow. Not recorded up to 2.0.0. */
+  unitStartedAt?: Instant;
+  /** The user's last action in the tutorial, and the milliseconds that they have worked in it on that day. */
+  worked?: { at: Instant; time: number };
 }
 
 export interface SavedTutorials {
@@ -55,6 +63,10 @@ export type TutorialState = 'new' | 'started' | 'finished';
 
 const findSaved = ({ walk, tutorials }: SavedTutorials, id: string): SavedTutorialPosition | undefined =>
   walk?.walk === id ? walk : tutorials?.[id]?.position;
+
+/** The latest comes first. */
+export const listFinishTimes = (record: TutorialRecord = {}): Instant[] =>
+  [record.finishedAt, record.firstFinishedAt, record.testedOutAt].filter((at) => at !== undefined);
 
 /** If the furthest step that the user has reached has left the tutorial, returns the ID of the step that replaces it. */
 export function findReplacementStep(saved: SavedTutorials, { id, movedSteps = {} }: Tutorial): string | undefined {
@@ -77,10 +89,10 @@ export function tutorialPositionOf(saved: SavedTutorials, tutorial: Tutorial): S
 export function tutorialStateOf(saved: SavedTutorials, id: string): TutorialState {
   const position = findSaved(saved, id);
   if (position) return position.over ? 'finished' : 'started';
-  return saved.tutorials?.[id]?.finishedAt === undefined ? 'new' : 'finished';
+  return listFinishTimes(saved.tutorials?.[id]).length > 0 ? 'finished' : 'new';
 }
 
-function ensureRecord(draft: SavedTutorials, id: string): TutorialRecord {
+export function ensureTutorialRecord(draft: SavedTutorials, id: string): TutorialRecord {
   draft.tutorials ??= {};
   draft.tutorials[id] ??= {};
   return draft.tutorials[id];
@@ -90,9 +102,9 @@ function ensureRecord(draft: SavedTutorials, id: string): TutorialRecord {
 export function saveTutorialPosition(draft: SavedTutorials, tutorial: Tutorial, position: StepPosition): void {
   const { page, viewed, done } = position;
   const idAt = (number: number): string => tutorialStepAt(tutorial, number).id;
-  if (findSaved(draft, tutorial.id)?.over && draft.tutorials?.[tutorial.id]?.finishedAt === undefined)
-    ensureRecord(draft, tutorial.id).firstFinishedAt = 0;
-  if (draft.walk && draft.walk.walk !== tutorial.id) ensureRecord(draft, draft.walk.walk).position = draft.walk;
+  if (findSaved(draft, tutorial.id)?.over && listFinishTimes(draft.tutorials?.[tutorial.id]).length === 0)
+    ensureTutorialRecord(draft, tutorial.id).firstFinishedAt = 0;
+  if (draft.walk && draft.walk.walk !== tutorial.id) ensureTutorialRecord(draft, draft.walk.walk).position = draft.walk;
   delete draft.tutorials?.[tutorial.id]?.position;
   draft.walk = { walk: tutorial.id, step: idAt(viewed ?? page), ...(done && { done }) };
   if (viewed !== undefined) draft.walk.passed = idAt(page);
@@ -102,9 +114,14 @@ export function finishTutorial(draft: SavedTutorials, tutorial: Tutorial, now: I
   saveTutorialPosition(draft, tutorial, { ...positionAt(tutorial.steps.length), done: 'here' });
   if (draft.walk) draft.walk.over = true;
 
-  const record = ensureRecord(draft, tutorial.id);
-  if (record.finishedAt !== undefined) record.firstFinishedAt ??= record.finishedAt;
-  record.finishedAt = now;
+  const record = ensureTutorialRecord(draft, tutorial.id);
+  if (listFinishTimes(record).length === 0) record.unitStartedAt = now;
+  if (record.isTestingOut) record.testedOutAt = now;
+  else {
+    if (record.finishedAt !== undefined) record.firstFinishedAt ??= record.finishedAt;
+    record.finishedAt = now;
+  }
+  delete record.isTestingOut;
 }
 
 /** Discards the positions in unfinished tutorials, whose steps depend on objects in the sandbox. `kept` are IDs. */
@@ -114,17 +131,35 @@ export function forgetTutorialPositions(draft: SavedTutorials, kept: readonly st
   for (const record of Object.values(draft.tutorials ?? {})) if (isLost(record.position)) delete record.position;
 }
 
-/** Keeps the first and the latest finish time of each tutorial. Positions belong to a cluster, so they come from `own` only. */
+function mergeRecord(own: TutorialRecord, other: TutorialRecord): TutorialRecord {
+  const collect = <Key extends keyof TutorialRecord>(key: Key) =>
+    [own[key], other[key]].filter((value) => value !== undefined);
+  const { unitStartedAt: _, ...merged } = own;
+  const runs = [...collect('firstFinishedAt'), ...collect('finishedAt')];
+  const firstRun = Math.min(...runs);
+  const lastRun = Math.max(...runs);
+  const testOuts = collect('testedOutAt');
+  const firstFinish = Math.min(firstRun, ...testOuts);
+  const [worked] = collect('worked').sort((a, b) => b.at - a.at);
+
+  return {
+    ...merged,
+    ...(collect('finishedAt').length > 0 && { finishedAt: lastRun }),
+    ...(firstRun < lastRun && { firstFinishedAt: firstRun }),
+    ...(testOuts.length > 0 && { testedOutAt: Math.min(...testOuts) }),
+    ...(collect('unitStartedAt').includes(firstFinish) && { unitStartedAt: firstFinish }),
+    ...(worked && { worked }),
+  };
+}
+
+/**
+ * Keeps the first and the latest finish time of each tutorial, and its latest work. Positions belong to a cluster, so they
+ * come from `own` only.
+ */
 export function mergeTutorialRecords(own: SavedTutorials, other: SavedTutorials): Pick<SavedTutorials, 'tutorials'> {
   const tutorials = new Map(Object.entries(own.tutorials ?? {}));
-  for (const [id, record] of Object.entries(other.tutorials ?? {})) {
-    if (record.finishedAt === undefined) continue;
-
-    const known = tutorials.get(id);
-    const times = [known, record].flatMap((one) => [one?.firstFinishedAt ?? [], one?.finishedAt ?? []].flat());
-    const firstFinishedAt = Math.min(...times);
-    const finishedAt = Math.max(...times);
-    tutorials.set(id, { ...known, finishedAt, ...(firstFinishedAt < finishedAt && { firstFinishedAt }) });
-  }
+  for (const [id, record] of Object.entries(other.tutorials ?? {}))
+    if ((record.finishedAt ?? record.testedOutAt ?? record.worked) !== undefined)
+      tutorials.set(id, mergeRecord(tutorials.get(id) ?? {}, record));
   return tutorials.size > 0 ? { tutorials: Object.fromEntries(tutorials) } : {};
 }

@@ -1,5 +1,6 @@
 // Finds the periods of an attempt in which the user was away. Outside exams, they do not count as work.
 import type { Instant } from '#lib/sim/index.ts';
+import { maxIdleTime } from '../progress/index.ts';
 import type { AttemptEvent } from './record.ts';
 
 interface Absence {
@@ -8,9 +9,6 @@ interface Absence {
   /** False if the user has not returned yet. */
   isOver: boolean;
 }
-
-/** The cluster also sleeps after this time without a command. */
-const maxIdleTime = 10 * 60_000;
 
 /** An absence lasts from quitting the app, or from the start of a long idle period, until the user's next action. */
 export function listAbsences(events: readonly AttemptEvent[], start: Instant, end: Instant): Absence[] {

@@ -83,6 +83,20 @@ it('hides the commands of a step until the user asks for its answer', async () =
   expect(frame()).toContain(' $ kubectl create deployment catalog');
 });
 
+it('opens the challenge without help after "I know this", and returns to the first step', async () => {
+  const { frame, type, app } = await openTutorialList(80, 24);
+  openTutorial(app, 'rbac');
+  await type('');
+  const first = frame();
+  expect(first).toContain('F2 I know this');
+
+  await type(keys.f2, keys.f3, keys.f5, `${keys.menu}k`);
+  await type(keys.escape);
+  expect(frame()).toMatchSnapshot();
+  await type(keys.f4);
+  expect(frame()).toBe(first);
+});
+
 it('shows the screens and their menus in Korean', async () => {
   const { frame, type, finish } = await openTutorialList(80, 24, 'ko');
   expect(frame()).toMatchSnapshot('list');

@@ -6,7 +6,13 @@ import { widthOf } from '#app/ui/text/width.ts';
 import { findFollowUp } from '#practice/families/followUp.ts';
 import { commandsOf, Syllabus } from '#practice/labs/index.ts';
 import { tutorialPositionOf } from '#practice/progress/index.ts';
+import { findUnitTest } from '#practice/progress/study/course.ts';
+import { StudyModel } from '#practice/progress/study/index.ts';
+import { buildTask } from '#practice/progress/study/sources.ts';
+import { readBuiltInCatalog } from '../progress/study/catalog.ts';
+import { Student } from '../progress/study/student.ts';
 
+const catalog = readBuiltInCatalog();
 const tutorials = readTutorials();
 const languages = loadLanguages();
 
@@ -103,6 +109,27 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
       .flatMap((drill) => syllabus.findDrillGaps(drill).map((gap) => `${drill.id}: ${gap}`));
     const lab = findFollowUp({ tutorials: readTutorials, labs: readLabs, incidents: readIncidentCatalog }, tutorial);
     expect([gaps, lab && syllabus.findLabGaps(lab), lab?.difficulty]).toEqual([[], [], 1]);
+  });
+
+  it('is followed by a test at exam level that needs only what has been taught so far', () => {
+    const taught = tutorials.filter(({ order }) => order <= tutorial.order);
+    const syllabus = new Syllabus(taught);
+    const student = new Student({}, catalog);
+    for (const one of taught) {
+      student.complete({ kind: 'tutorial', id: one.id });
+      student.attempt(student.session.tutorial.followUp(one)!.id);
+    }
+    student.sleep(3);
+
+    const task = findUnitTest(new StudyModel(student.store), tutorial, syllabus);
+    const test = task && buildTask(student.store, task.id);
+    expect([test && syllabus.findLabGaps(test), test?.difficulty]).toEqual([[], 2]);
+    expect(test?.skills?.filter((skill) => tutorial.skills.includes(skill))).not.toEqual([]);
+  });
+
+  it('has a lab on one of its skills', () => {
+    const lab = findFollowUp({ tutorials: readTutorials, labs: readLabs, incidents: readIncidentCatalog }, tutorial);
+    expect(lab?.skills?.filter((skill) => tutorial.skills.includes(skill))).not.toEqual([]);
   });
 
   it('names the file that a goal asks to edit', () => {

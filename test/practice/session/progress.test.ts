@@ -224,7 +224,7 @@ describe('export and import', () => {
     const other = createMemorySessionStore(labs, initialClusterState, () => now);
     const there = new Session(other).progress;
     there.setGoal({ minutes: 60 });
-    expect(JSON.parse(session.progress.exported()).format).toBe(13);
+    expect(JSON.parse(session.progress.exported()).format).toBe(14);
     there.imported(session.progress.exported(), 'p.json');
     expect(other.readProgress()).toEqual({ ...store.readProgress(), goal: { examDate: '2026-04-01', minutes: 60 } });
   });

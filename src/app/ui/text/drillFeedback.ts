@@ -61,8 +61,9 @@ export function renderTrend(values: readonly number[]): string {
 }
 
 function describeSuccess(result: DrillResult, { theme, translations }: TextStyle): TextSpan[] {
-  const { time, par, inPar, missed, isBest, keys, fewestKeys, slips, isHinted } = result;
-  const againstTarget = inPar ? 'inTarget' : 'overTarget';
+  const { time, par, inPar, missed, isBest, keys, fewestKeys, slips, isHinted, ignoresSpeed } = result;
+  const isInTime = inPar || ignoresSpeed;
+  const againstTarget = isInTime ? 'inTarget' : 'overTarget';
   const pace = missed ? 'tooSlow' : isBest ? 'best' : againstTarget;
   const remark = isHinted ? 'hinted' : slips ? 'corrected' : pace;
   const isFirstTry = markOfDrill(result) === 'passed';
@@ -70,11 +71,14 @@ function describeSuccess(result: DrillResult, { theme, translations }: TextStyle
     count: keys,
     fewest: fewestKeys ?? keys,
   });
+  const verdict = {
+    text: `${isFirstTry ? '✓' : '~'} ${translations.format(`drill.time.${remark}`, { time: formatShortDuration(time, translations) })}`,
+    style: isInTime && isFirstTry ? theme.success : theme.warning,
+  };
+  if (ignoresSpeed) return [verdict];
+
   return [
-    {
-      text: `${isFirstTry ? '✓' : '~'} ${translations.format(`drill.time.${remark}`, { time: formatShortDuration(time, translations) })}`,
-      style: inPar && isFirstTry ? theme.success : theme.warning,
-    },
+    verdict,
     { text: ` ${translations.format('drill.target', { seconds: par })}` },
     { text: fewestKeys === undefined ? '' : ` · ${keystrokes}` },
   ];
@@ -156,7 +160,9 @@ function describeTrend({ earlier, totals }: DrillRound, translations: Translatio
 }
 
 function describeSlowest({ results }: DrillRound, translations: Translations): string[] {
-  const [slowest] = results.filter(({ done, inPar }) => done && !inPar).sort((a, b) => b.time / b.par - a.time / a.par);
+  const [slowest] = results
+    .filter(({ done, inPar, ignoresSpeed }) => done && !inPar && !ignoresSpeed)
+    .sort((a, b) => b.time / b.par - a.time / a.par);
   if (!slowest) return [];
   const factor = (slowest.time / slowest.par / 1000).toFixed(1);
   return [
@@ -182,6 +188,9 @@ export function translateRoundTitle(
 
 export const isSingleDrill = ({ results, unplayed }: DrillRound): boolean => results.length + unplayed === 1;
 
+export const judgesSpeed = ({ results }: DrillRound): boolean =>
+  results.length === 0 || results.some(({ ignoresSpeed }) => !ignoresSpeed);
+
 /** After a single drill, the verdict has just shown the solution or the correction, unless the user quit before it. */
 export const needsAdvice = (round: DrillRound, { isAbandoned }: DrillResult): boolean =>
   !isSingleDrill(round) || isAbandoned === true;
@@ -191,7 +200,10 @@ export function renderRoundTotals(round: DrillRound, { width, theme, translation
   const cleared = renderClearedSlips(round.clearedSlips, { width, theme, translations });
   if (isSingleDrill(round)) return cleared;
 
-  const previous = round.earlier.at(-1);
+  const totals = { ...round.totals, attempted: round.totals.attempted + round.unplayed };
+  const hasSpeed = judgesSpeed(round);
+  const count = hasSpeed ? describeTotals(totals, translations) : translations.format('drill.count', totals);
+  const previous = hasSpeed && round.earlier.at(-1);
   const comparison = previous
     ? [
         translations.format('drill.previous', { totals: describeTotals(previous, translations) }),
@@ -200,15 +212,7 @@ export function renderRoundTotals(round: DrillRound, { width, theme, translation
     : [];
   const title = { text: `${translateRoundTitle(round, translations)}:`, style: theme.title };
   return [
-    ...wrapSpans(
-      [
-        title,
-        {
-          text: ` ${describeTotals({ ...round.totals, attempted: round.totals.attempted + round.unplayed }, translations)}`,
-        },
-      ],
-      width,
-    ),
+    ...wrapSpans([title, { text: ` ${count}` }], width),
     ...[describeAccuracy(round.results, translations), ...comparison, ...describeSlowest(round, translations)].flatMap(
       (text) => wrapText(text, width),
     ),

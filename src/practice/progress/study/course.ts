@@ -1,22 +1,120 @@
-// Spreads a beginner's remaining tutorials over the days.
-import type { Tutorial } from '../../labs/index.ts';
+// A beginner's course consists of units: a tutorial, its drills and its lab, and a test some days later.
+import { fnv32, type Instant } from '#lib/sim/index.ts';
+import { findFollowUp } from '../../families/followUp.ts';
+import type { Lab, Syllabus, Tutorial } from '../../labs/index.ts';
+import { listFinishTimes } from '../index.ts';
+import { retentionDays } from './history.ts';
 import type { StudyModel } from './model.ts';
+import { retestDays } from './openLosses.ts';
 import { sumOf } from './practiceLevel.ts';
+import { isFailure, isTestResult } from './results.ts';
+import { buildTask, generatedTasksOf, type TaskOutline } from './sources.ts';
+import { findTest, listTasksOfGoal } from './tests.ts';
+import type { TaskResult } from './timeline.ts';
 import { listAvailableTutorials } from './vimLessons.ts';
 
-/** The share of a day that a beginner spends on tutorials, at most. */
-export const maxCourseShare = 2 / 3;
+export interface CourseUnit {
+  tutorial: Tutorial;
+  /** When the tutorial and all earlier ones were finished, because its lab and its test also rely on those. */
+  at: Instant;
+}
 
-/** The tutorials of each day of a beginner's course from today on, including those that were finished today. */
-export function listCourseDays(model: StudyModel, minutes: number): Tutorial[][] {
-  if (model.progress.goal?.experience !== 'new') return [];
-
-  const days: Tutorial[][] = [];
+/** The units whose tutorial is finished, and whose lab and test have not lapsed, in teaching order. */
+export function listCurrentUnits(model: StudyModel): CourseUnit[] {
+  const units: CourseUnit[] = [];
+  let at = 0;
   for (const tutorial of listAvailableTutorials(model.sources)) {
-    if (model.tutorialResults.some(({ id, at }) => id === tutorial.id && at < model.dayStart)) continue;
-    const last = days.at(-1);
-    if (last && sumOf([...last, tutorial], (one) => one.minutes) <= minutes * maxCourseShare) last.push(tutorial);
-    else days.push([tutorial]);
+    if (!model.tutorialResults.some(({ id }) => id === tutorial.id)) break;
+
+    const record = model.progress.tutorials?.[tutorial.id];
+    at = Math.max(at, record?.unitStartedAt ?? listFinishTimes(record).at(-1) ?? 0);
+    // A date in the future would keep the unit open until then.
+    const isCurrent = at <= model.now && model.daysSince(at) <= retentionDays;
+    if (record?.unitStartedAt !== undefined && isCurrent) units.push({ tutorial, at });
   }
-  return days;
+  return units;
+}
+
+/** The lab of a tutorial, unless the user has solved it, or tried it since the time `since`. */
+export function findOpenLab(model: StudyModel, tutorial: Tutorial, since = model.now): Lab | undefined {
+  const lab = findFollowUp(model.sources, tutorial);
+  const isDone = model.tasks.some((task) => task.id === lab?.id && (task.at >= since || !isFailure(task)));
+  return isDone ? undefined : lab;
+}
+
+const sharesSkill = (tutorial: Tutorial, skills: readonly string[] = []): boolean =>
+  skills.some((skill) => tutorial.skills.includes(skill));
+
+/** One result settles the test of one unit. It counts a day early, so that the user can start on tomorrow's list. */
+export function listUnitsToTest(model: StudyModel, units: readonly CourseUnit[]): CourseUnit[] {
+  const unused = new Set<TaskResult>(model.tasks.filter(isTestResult));
+  return units.filter(({ tutorial, at }) => {
+    const firstDay = model.sources.day(at) + retestDays - 1;
+    const result = [...unused].find(
+      (one) => model.sources.day(one.at) >= firstDay && sharesSkill(tutorial, one.skills),
+    );
+    if (result) unused.delete(result);
+    return !result && model.daysSince(at) >= retestDays;
+  });
+}
+
+/** Building a task takes milliseconds, so only this many tasks of a goal are compared with the syllabus. */
+const maxBuiltTasks = 24;
+
+/** The tasks at exam level with the goal of the tutorial's lab. A written lab and an incident have none. */
+function* listTasksOnLab(model: StudyModel, { lab }: Tutorial, seed: number): Generator<TaskOutline> {
+  if (!generatedTasksOf(model.sources).families.some(({ id }) => lab.startsWith(`${id}/`))) return;
+
+  let count = 0;
+  for (const task of listTasksOfGoal(model, lab, 2, seed)) {
+    yield task;
+    count += 1;
+    if (count === maxBuiltTasks) return;
+  }
+}
+
+/**
+ * A new task on the subject of the tutorial's lab, or else on one of its skills, that needs only the syllabus. The seeds
+ * follow the tutorial instead of the week, so a search that succeeds in the proofs succeeds on every date.
+ */
+export function findUnitTest(
+  model: StudyModel,
+  tutorial: Tutorial,
+  syllabus: Syllabus,
+  isFree: (task: TaskOutline) => boolean = () => true,
+): TaskOutline | undefined {
+  const seed = fnv32(`unit/${tutorial.id}`) % 1_000_000;
+  const accepts = (task: TaskOutline): boolean =>
+    sharesSkill(tutorial, task.skills) && !model.history.isRecent(task, model.dayStart) && isFree(task);
+  const isTaught = ({ id, skills = [] }: TaskOutline): boolean => {
+    if (skills.some((skill) => model.progressOf(skill).state === 'not-started')) return false;
+
+    const lab = buildTask(model.sources, id);
+    return !lab || syllabus.findLabGaps(lab).length === 0;
+  };
+
+  for (const task of listTasksOnLab(model, tutorial, seed)) if (accepts(task) && isTaught(task)) return task;
+  for (const skill of tutorial.skills) {
+    const task = findTest(model, { skill, seed, syllabus, accepts });
+    if (task) return task;
+  }
+  return undefined;
+}
+
+/** The share of a day that tutorials take on average. It only predicts the end of the course. */
+const tutorialShare = 0.4;
+
+/** With very short days, a tutorial and its lab alternate. */
+const maxDaysPerTutorial = 2;
+
+/** The expected number of days with tutorials from today on, including those that were finished today. */
+export function countCourseDays(model: StudyModel, dailyMinutes: number): number {
+  if (model.progress.goal?.experience !== 'new') return 0;
+
+  const remaining = listAvailableTutorials(model.sources).filter(
+    (tutorial) => !model.tutorialResults.some(({ id, at }) => id === tutorial.id && at < model.dayStart),
+  );
+  return Math.ceil(
+    sumOf(remaining, ({ minutes }) => Math.min(maxDaysPerTutorial, minutes / (dailyMinutes * tutorialShare))),
+  );
 }

@@ -1,6 +1,5 @@
 // The list of one day while it is planned. Each method adds one kind of item, as far as the time allows.
 import { domainWeights, type LabOutline, parseIncidentId, type Tutorial } from '../../labs/index.ts';
-import { maxCourseShare } from './course.ts';
 import { isSameItem } from './dayOrder.ts';
 import { checkPlannedRound, type DoneItem, listDoneItems } from './doneItems.ts';
 import { listSkippedRounds, planMissedRound, planRotation, planTutorialRound, rankGroupRounds } from './drillRounds.ts';
@@ -15,7 +14,6 @@ import { hasDueRetest, isRetestDue } from './openLosses.ts';
 import {
   findBeginnerSyllabus,
   isPending,
-  isTakingCourse,
   listNeededTutorials,
   type PlanItem,
   planExamTechnique,
@@ -32,7 +30,7 @@ import { listRecurringSlips } from './slips.ts';
 import type { TaskOutline } from './sources.ts';
 import { sprintRound } from './sprints.ts';
 import { listUnmetGroups } from './standings.ts';
-import { findTestInDomain, isTestDue, rankSkillsForTest } from './tests.ts';
+import { findTestInDomain, rankSkillsForTest } from './tests.ts';
 import { listCopiedLabs } from './timeline.ts';
 import {
   countDailyTopics,
@@ -89,11 +87,11 @@ export class DayList {
     );
   }
 
-  private get minutesLeft(): number {
+  get minutesLeft(): number {
     return this.minutes - sumOf(this.items, ({ minutes }) => minutes);
   }
 
-  private minutesOf(kind: PlanItem['kind']): number {
+  minutesOf(kind: PlanItem['kind']): number {
     return sumOf(this.items, (item) => (item.kind === kind ? item.minutes : 0));
   }
 
@@ -122,7 +120,7 @@ export class DayList {
     return this.items.some((other) => isSameItem(other, item));
   }
 
-  private addTask(task: LabOutline, reason: PlanItem['reason'], explanation: PlanExplanation): void {
+  addTask(task: LabOutline, reason: PlanItem['reason'], explanation: PlanExplanation): void {
     const { cause, why } = concealFault(this.model.sources, task.id, explanation);
     const { id, title, domain, minutes: target } = task;
     const kind = reason === 'test' ? reason : parseIncidentId(id) ? 'incident' : 'lab';
@@ -144,38 +142,29 @@ export class DayList {
     this.picker.take(task, kind === 'test');
   }
 
-  private listTasks(items: readonly PlanItem[] = this.items): TaskOutline[] {
+  listTasks(items: readonly PlanItem[] = this.items): TaskOutline[] {
     return items.flatMap((item) => (item.domain && this.model.findOutline(item.id)) || []);
   }
 
-  private fits({ minutes }: LabOutline): boolean {
+  fits({ minutes }: LabOutline): boolean {
     return this.model.minutesFor(minutes) <= this.minutesLeft;
   }
 
-  /**
-   * Adds a test for each domain that the estimate lacks, and the first of them even if no time is left. A beginner gets one
-   * a day, and only on skills that they have learned, the main one also in a lab. It waits until a task fits the syllabus.
-   */
+  /** Adds a test for each domain that the estimate lacks, and the first of them even if no time is left. */
   addLackingTests(): void {
     const { model } = this;
     const domains = listLackingDomains(model);
     if (domains.length === 0) return;
     const syllabus = findBeginnerSyllabus(model);
-    const isBeginner = isTakingCourse(model);
-    const isLearned = (id: string): boolean =>
-      model.tutorialResults.some(({ skills, at }) => skills.includes(id) && at < model.dayStart);
-    const accepts = ({ skills = [] }: TaskOutline): boolean => !isBeginner || skills.every(isLearned);
-    const skills = rankSkillsForTest(model).filter(
-      (skill) => !isBeginner || (isLearned(skill.id) && isTestDue(model, skill)),
-    );
+    const skills = rankSkillsForTest(model);
     // They must leave time for a retest.
     const hasSetback = model.losses.open.some((loss) => isRetestDue(model, loss));
     const maxMinutes = hasSetback ? this.minutes * maxTestShare - typicalTest : Number.POSITIVE_INFINITY;
 
     let count = 0;
     for (const domain of domains) {
-      if (count > 0 && (isBeginner || this.minutesOf('test') >= maxMinutes)) return;
-      const task = findTestInDomain(model, domain, { accepts, syllabus, isAfterCourse: !isBeginner }, skills);
+      if (count > 0 && this.minutesOf('test') >= maxMinutes) return;
+      const task = findTestInDomain(model, domain, { syllabus, isAfterCourse: true }, skills);
       if (!task || model.history.isRecent(task, model.dayStart) || (count > 0 && !this.fits(task))) continue;
       const skill = model.skills.get(task.skills?.[0] ?? '');
       this.addTask(task, 'test', explain({ kind: 'missing-domain', domain, ...(skill && nameSkill(skill)) }));
@@ -183,16 +172,13 @@ export class DayList {
     }
   }
 
-  /** Starts the day with new subjects, before repairs and retests can take it. A beginner's share is the tutorials. */
+  /** Starts the day with new subjects, before repairs and retests can take it. */
   reserveShare(practiceDays: number): void {
     const earlierTests = this.minutesOf('test');
-    if (isTakingCourse(this.model)) this.addTutorials();
-    else {
-      const topics = listUnmetTopics(this.model);
-      const free = this.minutes - this.minutesOf('exam');
-      this.unmet = { topics, wanted: countDailyTopics(topics.length, practiceDays) };
-      this.addUnmetTopics(free * maxNewShare - earlierTests);
-    }
+    const topics = listUnmetTopics(this.model);
+    const free = this.minutes - this.minutesOf('exam');
+    this.unmet = { topics, wanted: countDailyTopics(topics.length, practiceDays) };
+    this.addUnmetTopics(free * maxNewShare - earlierTests);
     this.reservedTests = this.minutesOf('test') - earlierTests;
   }
 
@@ -303,27 +289,24 @@ export class DayList {
     }
   }
 
-  /** A beginner spends up to two thirds of the day on tutorials. Other users get at most one. Each is followed by its round. */
-  addTutorials(): void {
-    const { model } = this;
-    const isBeginner = model.progress.goal?.experience === 'new';
-    for (const tutorial of listNeededTutorials(model)) {
-      const used = this.minutesOf('tutorial');
-      const round = planTutorialRound(model, tutorial);
-      // A beginner's first tutorial of the day is planned even if other items have taken its time.
-      const fits =
-        tutorial.minutes + round.minutes <= this.minutesLeft ||
-        (isBeginner && this.items.every((item) => isPending(item) && item.kind !== 'tutorial' && item.kind !== 'exam'));
-      const isInShare = used === 0 || (isBeginner && used + tutorial.minutes <= this.minutes * maxCourseShare);
-      if (!fits || !isInShare) break;
-      this.items.push(planTutorial(tutorial));
-      this.addRound(round);
-    }
-    this.keepToCourse();
+  /** Adds one tutorial with its round, for a user who has not stated their experience. */
+  addTutorial(): void {
+    const [tutorial] = listNeededTutorials(this.model);
+    if (!tutorial) return;
+
+    const round = planTutorialRound(this.model, tutorial);
+    if (this.minutesOf('tutorial') > 0 || tutorial.minutes + round.minutes > this.minutesLeft) return;
+    this.items.push(planTutorial(tutorial));
+    this.addRound(round);
+  }
+
+  addLab(lab: LabOutline): void {
+    const choice = this.picker.describeLab(lab);
+    this.addTask(lab, choice.reason, choice);
   }
 
   /** Keeps a beginner's labs to the finished and the planned tutorials. */
-  private keepToCourse(): void {
+  keepToCourse(): void {
     const { model } = this;
     const tutorials = listNeededTutorials(model);
     if (model.progress.goal?.experience !== 'new' || tutorials.length === 0) return;
@@ -334,7 +317,7 @@ export class DayList {
     this.picker.keepTo(this.course.length > 0 ? this.course : tutorials.slice(0, 1));
   }
 
-  private addRound(round: PlanItem | undefined): void {
+  addRound(round: PlanItem | undefined): void {
     if (!round || this.has(round)) return;
 
     this.items.push(checkPlannedRound(this.model, round));
@@ -349,10 +332,8 @@ export class DayList {
     return !this.has(round) && round.minutes <= Math.min(this.minutesLeft, this.minutes * share);
   }
 
-  /** A whole group would have drills that a beginner has not been taught, so their round has no limit. */
   addMissedDrills(): void {
-    const maxMinutes = isTakingCourse(this.model) ? Number.POSITIVE_INFINITY : this.minutes * drillShare.round;
-    if (this.minutesLeft > 0) this.addRound(planMissedRound(this.model, maxMinutes));
+    if (this.minutesLeft > 0) this.addRound(planMissedRound(this.model, this.minutes * drillShare.round));
   }
 
   /** Adds the round whose turn it is. During the course, it is that of an earlier tutorial which the user has passed over. */
@@ -442,12 +423,12 @@ export class DayList {
   /** Offers the tutorial of the latest setback. Call it last, because the offer takes no time from the day. */
   addOffer(): void {
     const { model } = this;
-    // A beginner gets every tutorial anyway.
-    if (model.progress.goal?.experience === 'new') return;
+    // The course reaches its remaining tutorials anyway.
+    const coming = model.progress.goal?.experience === 'new' ? listNeededTutorials(model) : [];
 
     for (const lesson of listOpenLessons(model)) {
       const offer = planLesson(lesson);
-      if (this.has(offer)) continue;
+      if (this.has(offer) || coming.includes(lesson.tutorial)) continue;
       this.items.push(offer);
       return;
     }

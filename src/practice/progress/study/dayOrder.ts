@@ -31,7 +31,7 @@ export function buildEarlierModel(model: StudyModel): StudyModel | undefined {
 
 /** The model at the time `now`, with only some of the results. */
 function restrictModel(model: StudyModel, isEarlier: (result: { at: Instant }) => boolean, now: Instant): StudyModel {
-  const { progress, sources, tutorialResults } = model;
+  const { progress, sources } = model;
   const { finalChecks = [], readPages = {} } = progress;
   const attempts = progress.attempts.filter(isEarlier);
   const newLabs = new Set(progress.attempts.map(({ lab }) => lab));
@@ -49,9 +49,7 @@ function restrictModel(model: StudyModel, isEarlier: (result: { at: Instant }) =
     exams: progress.exams.filter(isEarlier),
     readPages: Object.fromEntries(Object.entries(readPages).filter(([, at]) => isEarlier({ at }))),
   };
-  return new StudyModel({ ...sources, readProgress: () => earlier, now: () => now }, ({ id }) =>
-    tutorialResults.some((one) => one.id === id && isEarlier(one)),
-  );
+  return new StudyModel({ ...sources, readProgress: () => earlier, now: () => now }, isEarlier);
 }
 
 /**

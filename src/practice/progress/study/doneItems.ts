@@ -20,8 +20,6 @@ export interface DoneItem {
   item: PlanItem;
   /** Orders the results of a day. */
   at: Instant;
-  /** The minutes of a planned round of drills, which the user may have played several times. */
-  worked?: number;
 }
 
 type ResultCause = PlanExplanation['cause'];
@@ -111,10 +109,9 @@ function listDoneRounds(model: StudyModel, planned: readonly PlanItem[]): DoneIt
   });
   const finished = rounds
     .filter(({ solved, needed }) => solved >= needed)
-    .map(({ item, runs }) => ({
-      ...toDoneItem(item, runs[0]?.at ?? 0, { kind: runs.some(({ done }) => done) ? 'done' : 'skipped' }),
-      worked: sumMinutes(runs.filter((run) => findPlanned(run)?.item === item)),
-    }));
+    .map(({ item, runs }) =>
+      toDoneItem(item, runs[0]?.at ?? 0, { kind: runs.some(({ done }) => done) ? 'done' : 'skipped' }),
+    );
 
   return [...finished, ...unplanned];
 }
@@ -173,17 +170,6 @@ function listDoneTasks(model: StudyModel): DoneItem[] {
     } as const;
     return [toDoneItem(item, (own[0] ?? task).startedAt, cause)];
   });
-}
-
-/** The minutes on today's timers, including the labs that continue a test. An untimed task counts with its target. */
-export function sumSpentMinutes(model: StudyModel, done: readonly DoneItem[]): number {
-  const tasks = model.history.results.filter((task) => task.kind !== 'exam' && model.wasDoneToday(task));
-  const others = done.filter(({ item }) => !['lab', 'incident', 'test'].includes(item.kind));
-
-  return Math.round(
-    sumOf(tasks, ({ minutes, target }) => minutes || target) +
-      sumOf(others, ({ item, worked }) => worked ?? item.minutes),
-  );
 }
 
 /**

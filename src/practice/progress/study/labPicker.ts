@@ -273,7 +273,7 @@ export class LabPicker {
     return { lab, reason: 'exam', ...explain({ kind: 'lost-points', lost, weight: task.weight, ...work }) };
   }
 
-  private describeLab(lab: LabOutline): LabRecommendation {
+  describeLab(lab: LabOutline): LabRecommendation {
     const { model } = this;
     const last = model.labStandings.get(lab.id)?.last;
     if (last) {

@@ -22,9 +22,22 @@ const offerDays = 7;
 
 /** The tutorial that is closest to the skill, unless the user has finished it. */
 function findUnfinishedTutorial(model: StudyModel, skill: string): Tutorial | undefined {
-  // The first tutorial of the course explains what a container is.
-  const [tutorial] = rankBySkills(listAvailableTutorials(model.sources).slice(1), [skill]);
+  // The first tutorial of the course explains what a container is, which only a beginner needs.
+  const first = model.progress.goal?.experience === 'new' ? 0 : 1;
+  const [tutorial] = rankBySkills(listAvailableTutorials(model.sources).slice(first), [skill]);
   return model.tutorialResults.some(({ id }) => id === tutorial?.id) ? undefined : tutorial;
+}
+
+/** A tutorial that the user had tested out of before the result, on the first of these skills that has one. */
+function findTestedOutLesson(model: StudyModel, result: TaskResult, skills: readonly string[]): Lesson | undefined {
+  const passed = model.tutorialResults.filter(({ isTestedOut, at }) => isTestedOut && at < result.at);
+  const tutorials = model.sources.tutorials().filter(({ id }) => passed.some((one) => one.id === id));
+  const [lesson] = skills.flatMap((id) => {
+    const skill = model.skills.get(id);
+    const [tutorial] = rankBySkills(tutorials, [id]);
+    return skill && tutorial ? { tutorial, skill } : [];
+  });
+  return lesson;
 }
 
 /** The tutorial of the first symptom that remained. Those of the fault's skills need not show how to find it. */
@@ -53,7 +66,7 @@ function findLessonAmong(model: StudyModel, result: TaskResult, skills: readonly
 
 /**
  * A lab that was solved with the solution gets a lesson. So does a test below the pass mark, a failed retest, and the
- * second failed test of a skill.
+ * second failed test of a skill. Any lost test offers a tutorial that the user has tested out of.
  */
 export function findLesson(model: StudyModel, result: TaskResult): Lesson | undefined {
   const { points, helped, skills, isCareless } = result;
@@ -61,6 +74,9 @@ export function findLesson(model: StudyModel, result: TaskResult): Lesson | unde
   if (!isFailure(result) || isCareless) return undefined;
 
   const lost = skills.filter((id) => countsAgainst(result, id));
+  const testedOut = findTestedOutLesson(model, result, [...lost, ...skills]);
+  if (testedOut) return testedOut;
+
   const isRetest = model.losses.retests.some((retest) => retest.result === result);
   return findLessonAmong(
     model,

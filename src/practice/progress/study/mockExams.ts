@@ -3,7 +3,7 @@ import { type ExamPlan, examMinutes } from '../../labs/index.ts';
 import { isHardExam } from '../index.ts';
 import { isUnseenExam } from '../reservedExams.ts';
 import { dailyMinutesOf, finalDays, findExamDay, formatDay } from './calendar.ts';
-import { listCourseDays } from './course.ts';
+import { countCourseDays } from './course.ts';
 import type { StudyModel } from './model.ts';
 import { countDifferentTasks } from './requirements.ts';
 import { generatedTasksOf } from './sources.ts';
@@ -40,7 +40,7 @@ function findFirstDay(model: StudyModel): number {
 
 /** The first day of practice, or for a beginner the day after the last tutorial, because an exam would ask for what has not been taught. */
 function findFirstFreeDay(model: StudyModel): number {
-  const { length } = listCourseDays(model, dailyMinutesOf(model));
+  const length = countCourseDays(model, dailyMinutesOf(model));
   if (length > 0) return model.today + length;
 
   const tutorials = model.progress.goal?.experience === 'new' ? model.tutorialResults : [];

@@ -2,7 +2,7 @@
 import { deepEqual } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { ExamDomain, LabOutline } from '../../labs/index.ts';
-import { type ExamRecord, tutorialStateOf, type UserProgress } from '../index.ts';
+import { type ExamRecord, listFinishTimes, tutorialStateOf, type UserProgress } from '../index.ts';
 import { computePace, Estimate, isTimed, type SkillEvidence } from './estimate.ts';
 import { never, TaskHistory } from './history.ts';
 import { type LossHistory, traceLosses } from './openLosses.ts';
@@ -51,7 +51,7 @@ export class StudyModel implements TaskTimeline {
   private readonly plannedPace: number;
   private readonly outlines: Map<string, TaskOutline | undefined>;
 
-  /** Only the finished tutorials that `counts` accepts are used. */
+  /** A tutorial's result is the latest of its runs that `counts` accepts. */
   constructor(
     readonly sources: StudySources,
     counts: (result: PracticeResult) => boolean = () => true,
@@ -81,10 +81,16 @@ export class StudyModel implements TaskTimeline {
     }));
 
     this.tutorialResults = sources.tutorials().flatMap((tutorial) => {
-      const undated = tutorialStateOf(progress, tutorial.id) === 'finished' ? dayStart - undatedAge : undefined;
-      const at = progress.tutorials?.[tutorial.id]?.finishedAt ?? undated;
-      const result = at === undefined ? undefined : treatFutureAsNow(scoreTutorial(tutorial, at), now);
-      return result && counts(result) ? [{ ...result, skills: tutorial.skills }] : [];
+      const record = progress.tutorials?.[tutorial.id];
+      const dated = record?.finishedAt ?? record?.testedOutAt;
+      const undated = tutorialStateOf(progress, tutorial.id) === 'finished' ? [dayStart - undatedAge] : [];
+      const result = (dated === undefined ? undated : listFinishTimes(record))
+        .map((at) => ({
+          ...treatFutureAsNow(scoreTutorial(tutorial, at || dayStart - undatedAge), now),
+          ...(at === record?.testedOutAt && at !== record.finishedAt && ({ isTestedOut: true } as const)),
+        }))
+        .find(counts);
+      return result ? [{ ...result, skills: tutorial.skills }] : [];
     });
 
     const results = [...this.tasks, ...this.drillResults, ...this.tutorialResults].sort((a, b) => a.at - b.at);

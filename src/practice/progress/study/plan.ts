@@ -1,9 +1,9 @@
 // Builds today's list from the model and the user's goal. The first lab of the list is the recommended lab.
 import type { StudyGoal } from '../index.ts';
 import { dailyMinutesOf, finalDays, findExamDay, formatDay } from './calendar.ts';
+import { planCourseDay } from './courseDay.ts';
 import { DayList } from './dayList.ts';
 import { buildEarlierModel, mergeDoneItems } from './dayOrder.ts';
-import { sumSpentMinutes } from './doneItems.ts';
 import type { LabRecommendation } from './labPicker.ts';
 import { dayLength } from './memory.ts';
 import { findDueMockExam, type MockExam, needsPlacementTest, scheduleMockExams } from './mockExams.ts';
@@ -12,6 +12,7 @@ import { isPending, isRequired, isTakingCourse, listNeededTutorials, type PlanIt
 import { sumOf } from './practiceLevel.ts';
 import { computeTimeBudget, type TimeBudget } from './schedule.ts';
 import type { StudySources } from './sources.ts';
+import { sumSpentMinutes } from './spentTime.ts';
 import { listTriedSkills } from './unmet.ts';
 import { viewFromToday } from './waiting.ts';
 
@@ -92,7 +93,7 @@ function planCorePath(model: StudyModel, list: DayList, { time, minutes }: Study
   list.addCopiedLabs();
   list.addUndoneTasks();
   list.addRetests();
-  if (!isTakingCourse(model)) list.addTutorials();
+  if (!isTakingCourse(model)) list.addTutorial();
   list.addUnmetTopics();
   list.addDrillRound();
   list.addNewGroups(time?.enough ? time.available / minutes : undefined);
@@ -108,6 +109,7 @@ function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): voi
     return;
   }
   if (daysLeft === 1) list.addSlipHabits();
+  if (calendar.experience === 'new') planCourseDay(model, list, daysLeft);
   list.addCarelessLosses();
   const needsPlacement = !mockExams.some(({ date }) => date === today) && needsPlacementTest(model);
   const mockExam = needsPlacement ? undefined : findDueMockExam(model);
@@ -115,11 +117,14 @@ function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): voi
   const isBeforeMockExam = mockExams.some(({ date }) => date === formatDay(model.today + 1));
 
   if (mockExam || (isBeforeMockExam && !isInFinalDays)) list.addExamTechnique(daysLeft);
-  if (needsPlacement) list.addPlacementTest();
-  else list.addLackingTests();
+  const isInCourse = isTakingCourse(model);
   // The placement test comes before any other test, and its result changes the list.
-  if (!needsPlacement) list.reserveShare((daysLeft ?? assumedDays) - mockExams.length);
-  list.addMissedDrills();
+  if (needsPlacement) list.addPlacementTest();
+  else if (!isInCourse) {
+    list.addLackingTests();
+    list.reserveShare((daysLeft ?? assumedDays) - mockExams.length);
+  }
+  if (!isInCourse) list.addMissedDrills();
   if (isShortOfTime(calendar)) planTestsFirst(list);
   else planCorePath(model, list, calendar);
   // In the final days, the page must not take the place of practice.

@@ -19,7 +19,7 @@ type PlanCause =
   | { kind: 'missing-domain'; domain: ExamDomain }
   | ({ kind: 'missing-domain'; domain: ExamDomain } & SkillName)
   | { kind: 'failed-lab' | 'copied-lab' | 'due-lab' | 'skipped-task' | 'retest'; daysAgo: number }
-  | ({ kind: 'practiced-skill' | 'due-skill'; daysAgo: number } & SkillName)
+  | ({ kind: 'practiced-skill' | 'due-skill' | 'unit-test'; daysAgo: number } & SkillName)
   | { kind: 'lost-points'; lost: number; weight: number }
   | ({ kind: 'new-subject' | 'unmet-topic' | 'offered-tutorial' | 'untaught-test' } & SkillName)
   | { kind: 'sprint-record'; record: number }
@@ -89,6 +89,8 @@ function describeCause(cause: PlanCause): string {
       return `You solved this lab with the solution ${formatDaysAgo(cause.daysAgo)}. Now try it on your own.`;
     case 'practiced-skill':
       return `You practiced "${cause.title}" ${formatDaysAgo(cause.daysAgo)}. A test shows whether you can do it without help.`;
+    case 'unit-test':
+      return `You finished a tutorial on "${cause.title}" ${formatDaysAgo(cause.daysAgo)}. A test shows what you have retained.`;
     case 'lost-test':
       return `You scored ${cause.points} of 100${cause.isRepaired ? ', and then repaired the task' : ''}.`;
     case 'due-lab':

@@ -30,6 +30,8 @@ export interface PracticeResult {
   loss?: { skills: readonly string[]; untested?: readonly string[]; slips: readonly SlipKind[] };
   /** Slips explain all lost points, and none of them is work that was left undone. */
   isCareless?: true;
+  /** The user passed only the challenge of the tutorial. */
+  isTestedOut?: true;
 }
 
 export const weights = { exam: 2, practiceExam: 1.5, lab: 1, drill: 0.1, tutorial: 0.1 };
@@ -46,8 +48,8 @@ export const isFailure = ({ grade }: PracticeResult): boolean => grade === grade
 export const isTestResult = ({ kind }: PracticeResult): boolean => kind === 'test' || kind === 'exam';
 
 /** A run is a miss if the user gave up, had to correct an answer, or took more than twice the target time. */
-export const isMiss = ({ done, time, firstTry }: Pick<DrillRun, 'done' | 'time' | 'firstTry'>, par: number): boolean =>
-  !done || firstTry === false || time > par * 2000;
+export const isMiss = (run: Pick<DrillRun, 'done' | 'time' | 'firstTry' | 'ignoresSpeed'>, par: number): boolean =>
+  !run.done || run.firstTry === false || (run.time > par * 2000 && !run.ignoresSpeed);
 
 export const gradeDrillRun = (run: DrillRun, par: number): Grade =>
   isMiss(run, par) ? grades.again : run.time > par * 1000 ? grades.hard : grades.good;

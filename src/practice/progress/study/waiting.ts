@@ -17,7 +17,7 @@ function isEarlyTest(today: StudyModel, { id, cause }: PlanItem): boolean {
   const skill = 'skill' in cause ? today.skills.get(cause.skill) : undefined;
   if (cause.kind === 'retest') return !task || !hasDueRetest(today, task);
   if (task && today.history.isRecent(task, today.now)) return true;
-  if (!skill || cause.kind === 'unmet-topic') return false;
+  if (!skill || cause.kind === 'unmet-topic' || cause.kind === 'unit-test') return false;
 
   return cause.kind === 'missing-domain'
     ? skill.results.some((result) => ['lab', 'tutorial'].includes(result.kind) && today.wasDoneToday(result))

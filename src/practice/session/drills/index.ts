@@ -357,6 +357,7 @@ export class DrillRunner {
     round.shown += 1;
 
     const { best } = computeDrillStanding(runs, drill.par, store.now());
+    const isBeginner = store.readProgress().goal?.experience === 'new';
     this.running = {
       drill: fillDrill(drill, drill, variant),
       lab,
@@ -373,6 +374,7 @@ export class DrillRunner {
       answerLines: [],
       isWrong: false,
       best,
+      ignoresSpeed: isBeginner && round.name !== sprintRound.name && !runs.some(({ done }) => done),
     };
   }
 

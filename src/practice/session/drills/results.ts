@@ -16,7 +16,7 @@ import { buildCorrection, compareWithSolution } from './solution.ts';
 import type { DrillResult, DrillRound, SprintScore } from './types.ts';
 
 export function buildDrillResult(round: RunningRound, running: RunningDrill, done: boolean, time: number): DrillResult {
-  const { drill, keys, best, lines, answerLines, answers, isHinted } = running;
+  const { drill, keys, best, lines, answerLines, answers, isHinted, ignoresSpeed } = running;
   const inPar = done && time <= drill.par * 1000;
   const slips = [...answers.slips];
   const firstTry = slips.length === 0 && !isHinted;
@@ -30,9 +30,10 @@ export function buildDrillResult(round: RunningRound, running: RunningDrill, don
     keys,
     inPar,
     ...(isHinted && { isHinted }),
+    ...(ignoresSpeed && { ignoresSpeed }),
     ...(hasPenalty && { penalty: computeSkipPenalty(drill.par) }),
     ...(slips.length > 0 && { slips, correction: buildCorrection(drill, slips, answers.findRightLine()) }),
-    missed: isMiss({ done, time, firstTry }, drill.par) && (done || worksOffline(drill)),
+    missed: isMiss({ done, time, firstTry, ignoresSpeed }, drill.par) && (done || worksOffline(drill)),
     isBest: done && !isHinted && best !== undefined && time < best,
     ...compareWithSolution(drill, lines, answerLines, { done, inPar, keys, slips }),
   };
@@ -55,6 +56,7 @@ export function buildDrillRun(round: RunningRound, running: RunningDrill, time: 
     done,
     time,
     keys: running.keys,
+    ...(running.ignoresSpeed && { ignoresSpeed: true }),
     ...(result && (done || worksOffline(drill)) && describeFirstTry(result)),
     ...(round.name === sprintRound.name && { par: drill.par }),
     round: {

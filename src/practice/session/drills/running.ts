@@ -66,5 +66,7 @@ export interface RunningDrill {
   isTipShown?: true;
   /** The best time before this run. */
   best: number | undefined;
+  /** As in `DrillResult`. */
+  ignoresSpeed: boolean;
   result?: DrillResult;
 }

@@ -32,6 +32,8 @@ export interface DrillResult {
   /** Set if the user gave up, and then typed the solution. */
   isPracticed?: boolean;
   isHinted?: true;
+  /** Set until a beginner has solved the drill once. Neither the time nor the keystrokes are judged. */
+  ignoresSpeed?: true;
   /** The seconds that a skip or a hint adds to a sprint. */
   penalty?: number;
   /** `time` is in milliseconds and `par` is in seconds. */

@@ -15,9 +15,11 @@ import {
   type UnmetCondition,
 } from '../../labs/index.ts';
 import {
+  ensureTutorialRecord,
   findReplacementStep,
   finishTutorial,
   forgetTutorialPositions,
+  listFinishTimes,
   positionAt,
   type StepPosition,
   saveTutorialPosition,
@@ -40,6 +42,7 @@ import {
   resumeTutorialCluster,
 } from './tutorialCluster.ts';
 import { followReplay, type Replay, replayInSandbox, replayTutorial } from './tutorialReplay.ts';
+import { recordTutorialWork } from './tutorialTimer.ts';
 
 export interface TutorialSummary {
   tutorial: Tutorial;
@@ -54,6 +57,8 @@ export interface OpenTutorial extends OpenSteps {
   lab: Tutorial;
   unmet?: UnmetCondition | undefined;
   status: StepStatus;
+  /** `possible` on the first step of a tutorial that was never finished, and `chosen` after "I know this". */
+  testOut?: 'possible' | 'chosen';
 }
 
 /** Returns the commands that undo the changes with which the tutorial disabled components of the cluster. */
@@ -74,7 +79,8 @@ export class TutorialRunner {
     const progress = this.store.readProgress();
     return this.store.tutorials().map((tutorial) => {
       const state = tutorialStateOf(progress, tutorial.id);
-      const finishedAt = progress.tutorials?.[tutorial.id]?.finishedAt;
+      const record = progress.tutorials?.[tutorial.id];
+      const finishedAt = record?.finishedAt ?? record?.testedOutAt;
       return {
         tutorial,
         state,
@@ -139,9 +145,14 @@ export class TutorialRunner {
 
   current(): OpenTutorial {
     const lab = this.entered ?? this.find();
-    const steps = viewSteps(lab, tutorialPositionOf(this.store.readProgress(), lab));
+    const progress = this.store.readProgress();
+    const steps = viewSteps(lab, tutorialPositionOf(progress, lab));
     const { unmet, status } = this.track(lab, steps.page);
-    return { lab, steps, unmet, status: steps.done ? { kind: 'done' } : status };
+
+    const record = progress.tutorials?.[lab.id];
+    const canTestOut = steps.page === 1 && lab.steps.at(-1)?.challenge && listFinishTimes(record).length === 0;
+    const testOut = record?.isTestingOut ? 'chosen' : canTestOut && 'possible';
+    return { lab, steps, unmet, status: steps.done ? { kind: 'done' } : status, ...(testOut && { testOut }) };
   }
 
   /** Another window may have moved to a different step. */
@@ -160,6 +171,7 @@ export class TutorialRunner {
     this.tracker = undefined;
     this.store.transact(() => {
       leaveTutorialCluster(this.store);
+      recordTutorialWork(this.store, lab.id, { isArriving: true });
       const isStarted = tutorialStateOf(progress, lab.id) === 'started';
       const isResumed = isStarted && (!lab.hasOwnCluster || resumeTutorialCluster(this.store, lab));
       if (!isResumed && lab.hasOwnCluster) enterNewTutorialCluster(this.store, lab);
@@ -193,6 +205,7 @@ export class TutorialRunner {
     const passed = steps.done ? steps.page : steps.page - 1;
     if (viewed > passed) this.openStep(lab, viewed);
     else this.save(lab, { ...positionAt(passed), viewed, done: 'here' });
+    recordTutorialWork(this.store, lab.id);
   }
 
   /**
@@ -212,7 +225,18 @@ export class TutorialRunner {
     return true;
   }
 
-  private replayTo(lab: Tutorial, page: number): boolean {
+  /** Opens the challenge, so that the user can pass it without the earlier steps. Otherwise like `restoreStep`. */
+  testOut(): boolean {
+    const { lab } = this.currentOnItsCluster();
+    return this.replayTo(lab, lab.steps.length, { isTestingOut: true });
+  }
+
+  /** Returns from the challenge to the first step. Otherwise like `restoreStep`. */
+  cancelTestOut(): boolean {
+    return this.replayTo(this.currentOnItsCluster().lab, 1);
+  }
+
+  private replayTo(lab: Tutorial, page: number, { isTestingOut = false } = {}): boolean {
     const { store } = this;
     const replayOnNewCluster = (): (() => Replay) => {
       const cluster = new Cluster(loadOrPrepareStart(store, { lab }).state, false);
@@ -232,7 +256,9 @@ export class TutorialRunner {
         store.changeProgress((draft) => {
           const owner = draft.tutorialCluster ?? draft;
           owner.terminal = { ...followReplay(owner.terminal as TerminalState | undefined, replay) };
+          if (isTestingOut) ensureTutorialRecord(draft, lab.id).isTestingOut = true;
         });
+        recordTutorialWork(store, lab.id);
         if (page <= lab.steps.length) this.openStep(lab, page);
         else this.save(lab, { ...positionAt(lab.steps.length), done: 'here' });
         return replay.isComplete;
@@ -255,6 +281,7 @@ export class TutorialRunner {
           runCancelable(() => openLabPage(cluster, lab, steps.count + 1, { readUserFile })),
         );
       leaveTutorialCluster(this.store, { isDiscarded: true });
+      recordTutorialWork(this.store, lab.id);
       this.store.changeProgress((draft) => finishTutorial(draft, lab, this.store.now()));
       return page?.setup.problems.length === 0;
     });
@@ -303,6 +330,7 @@ export class TutorialRunner {
   recordCommand(command: TypedCommand): void {
     const { lab, steps } = this.current();
     this.track(lab, steps.page).record(command);
+    recordTutorialWork(this.store, lab.id);
   }
 
   /** Rechecks the step after a cluster change. Returns whether the step's status changed. */
@@ -322,6 +350,10 @@ export class TutorialRunner {
   }
 
   private save(lab: Tutorial, position: StepPosition): void {
-    this.store.changeProgress((draft) => saveTutorialPosition(draft, lab, position));
+    this.store.changeProgress((draft) => {
+      saveTutorialPosition(draft, lab, position);
+      // A user who sees an earlier step is taking the tutorial after all.
+      if (viewedPageOf(position) < lab.steps.length) delete draft.tutorials?.[lab.id]?.isTestingOut;
+    });
   }
 }

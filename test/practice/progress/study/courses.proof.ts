@@ -1,6 +1,7 @@
 // Proves the promises of the plan, as docs/readiness.md states them, for whole courses with the built-in content.
 // @module-tag nightly
 import { expect, it } from 'vitest';
+import { findFollowUp } from '#practice/families/followUp.ts';
 import { drillGroups, type Lab, Syllabus, type Tutorial } from '#practice/labs/index.ts';
 import type { StudyGoal } from '#practice/progress/index.ts';
 import {
@@ -144,6 +145,39 @@ it.each<Course>([
     falls: days.filter(({ stars }, i) => stars < (days[i - 1]?.stars ?? 0)),
     hasReadTechnique: items.slice(0, firstMockExam).some(({ id }) => id === 'exam-technique'),
   }).toEqual({ unmet: [], lateDrills: [], untaught: [], withoutRound: [], falls: [], hasReadTechnique: true });
+});
+
+it.each([
+  [35, 45],
+  [28, 60],
+  [56, 30],
+])('practices each tutorial at once, and tests it within a week: %i days of %i minutes', (length, minutes) => {
+  const log = followCourse('new', minutes, length, 'every day');
+  const { store, days } = log;
+  if (process.env.CKA_LAB_PRINT_FIGURES) printCourse(log);
+
+  const findDay = (matches: (item: PlanItem) => boolean): number => days.findIndex(({ items }) => items.some(matches));
+  const unusedTests = new Set(log.items.filter(({ kind }) => kind === 'test'));
+  const faults = catalog.tutorials.flatMap((tutorial) => {
+    const day = findDay(({ kind, id }) => kind === 'tutorial' && id === tutorial.id);
+    const lab = findFollowUp(store, tutorial);
+    const labDay = findDay(({ kind, id }) => kind !== 'test' && id === lab?.id);
+    const isOnTopic = (item: PlanItem): boolean =>
+      unusedTests.has(item) && outlineDrawnTask(store, item.id)!.skills!.some((id) => tutorial.skills.includes(id));
+    const test = days
+      .slice(day + 3, day + 8)
+      .flatMap(({ items }) => items)
+      .find(isOnTopic);
+    if (test) unusedTests.delete(test);
+
+    return [
+      ...(day < 0 || labDay < 0 || labDay > day + 1 ? [`${tutorial.id}: lab`] : []),
+      ...(!test && length - day >= 21 ? [`${tutorial.id}: test`] : []),
+    ];
+  });
+  const { tasks } = new StudyModel(store);
+  const unmet = catalog.skills.filter(({ id }) => !tasks.some(({ skills }) => skills.includes(id))).map(({ id }) => id);
+  expect({ faults, unmet, untaught: listUntaught(log) }).toEqual({ faults: [], unmet: [], untaught: [] });
 });
 
 it('never lowers the stars of learners who also fail, and raises them with three of five solved labs', () => {

@@ -4,7 +4,7 @@ import { formatDrillRound } from '#app/cli/text/drillText.ts';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { readDrills, readLabs, readTutorials } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
-import { renderNearMiss } from '#app/ui/text/drillFeedback.ts';
+import { renderNearMiss, renderVerdict } from '#app/ui/text/drillFeedback.ts';
 import { describeSlip } from '#app/ui/text/slips.ts';
 import { type Lab, loadDrills, worksOffline } from '#practice/labs/index.ts';
 import { rankBySkills } from '#practice/progress/study/index.ts';
@@ -71,6 +71,18 @@ it('ends once all checks pass, and reports the time, the keystrokes and personal
 
   session.drills.start('dr-uncordon');
   expect(solveUncordon(3).result).toMatchObject({ done: true, inPar: true, isBest: true });
+});
+
+it("judges a beginner's speed only once the drill has been solved", () => {
+  const style = { width: 100, theme: plainTheme, translations: loadTranslations('en') };
+  const solveSlowly = () => {
+    session.drills.start('uncordon');
+    return [renderVerdict(solveUncordon(60), style), offerOf('dr-uncordon')?.missed];
+  };
+  session.progress.setGoal({ experience: 'new' });
+
+  expect(solveSlowly()).toEqual([['✓ 1:00'], false]);
+  expect(solveSlowly()).toEqual([['✓ 1:00, too slow (target 9 s) · 18 keystrokes'], true]);
 });
 
 it('shows the shorter command if the user typed a longer one, but not after other extra keystrokes', () => {

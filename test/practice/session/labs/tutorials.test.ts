@@ -254,7 +254,7 @@ it("sets up a step without advancing the sandbox's clock or recording an attempt
   expect(store.readProgress()).toEqual({
     ...createEmptyProgress(),
     walk: { walk: 'second', step: 'two', done: 'here', over: true },
-    tutorials: { second: { finishedAt: 5000 } },
+    tutorials: { second: { finishedAt: 5000, unitStartedAt: 5000, worked: { at: 5000, time: 0 } } },
   });
 });
 
@@ -284,6 +284,78 @@ it('imports finish times but not positions', () => {
   expect(mergeProgress(own, other).tutorials).toEqual({
     first: { finishedAt: 9, firstFinishedAt: 2 },
     rbac: { finishedAt: 3, firstFinishedAt: 1 },
+  });
+});
+
+it('imports the timer, the start of a unit and a passed challenge, but no unit for a tutorial of an earlier release', () => {
+  const rbac = { testedOutAt: 4, unitStartedAt: 4, worked: { at: 4, time: 1 } };
+  const own = { ...createEmptyProgress(), tutorials: { first: { finishedAt: 9, unitStartedAt: 9 }, rbac } };
+  const pods = { worked: { at: 7, time: 2 } };
+  const worked = { at: 8, time: 3 };
+  const tutorials = { first: { finishedAt: 2 }, rbac: { finishedAt: 8, unitStartedAt: 8, worked }, pods };
+  const other = { ...own, tutorials };
+  const merged = { first: { finishedAt: 9, firstFinishedAt: 2 }, rbac: { ...rbac, finishedAt: 8, worked }, pods };
+
+  expect(mergeProgress(own, other).tutorials).toEqual(merged);
+  expect(mergeProgress(other, own).tutorials).toEqual(merged);
+  expect(mergeProgress(mergeProgress(own, other), other).tutorials).toEqual(merged);
+});
+
+it('times the work of one day, without long pauses and the time spent elsewhere', () => {
+  let now = Date.parse('2026-03-02T09:00:00Z');
+  const tutorials = [loadSecond('output: [NAME, Running]')];
+  const store = createMemorySessionStore(
+    [],
+    () => initialClusterState('standard'),
+    () => now,
+    { tutorials },
+  );
+  const runner = new TutorialRunner(store);
+  const enter = (): void => runner.enter('second');
+  const type = (): void => runner.recordCommand({ line: 'ls', output: '', status: 0 });
+  const countAfter = (minutes: number, act: () => void): number => {
+    now += minutes * 60_000;
+    act();
+    return store.readProgress().tutorials!.second!.worked!.time / 60_000;
+  };
+
+  expect([
+    countAfter(0, enter),
+    countAfter(3, type),
+    countAfter(11, type),
+    countAfter(5, enter),
+    countAfter(2, () => runner.move(1)),
+    countAfter(-30, type),
+    countAfter(24 * 60, type),
+    countAfter(1, () => runner.finish()),
+  ]).toEqual([0, 3, 3, 3, 5, 5, 0, 1]);
+});
+
+it('tests out of a tutorial only from its first step, and only once', () => {
+  const second = loadSecond('output: [NAME]');
+  const store = createStore({ ...second, steps: [second.steps[0], { ...second.steps[1]!, challenge: true }] });
+  const runner = new TutorialRunner(store);
+  const readAfter = (act: () => unknown) => {
+    act();
+    const { steps, testOut } = runner.current();
+    return [steps.page, testOut];
+  };
+
+  expect(readAfter(() => runner.enter('second'))).toEqual([1, 'possible']);
+  expect(readAfter(() => runner.testOut())).toEqual([2, 'chosen']);
+  expect(readAfter(() => runner.cancelTestOut())).toEqual([1, 'possible']);
+  expect(readAfter(() => runner.skipStep())).toEqual([2, undefined]);
+
+  runner.testOut();
+  expect(readAfter(() => runner.restoreStep())).toEqual([2, 'chosen']);
+  expect(readAfter(() => runner.enter('second'))).toEqual([2, 'chosen']);
+  runner.finish();
+  expect(runner.list()[1]).toMatchObject({ state: 'finished', finishedAt: 5000 });
+  expect(readAfter(() => runner.enter('second'))).toEqual([1, undefined]);
+  expect(store.readProgress().tutorials?.second).toEqual({
+    testedOutAt: 5000,
+    unitStartedAt: 5000,
+    worked: { at: 5000, time: 0 },
   });
 });
 

@@ -11,6 +11,7 @@ import { renderCorrection, renderSolution, renderTip } from '../../text/drillCom
 import {
   describeAccuracy,
   isSingleDrill,
+  judgesSpeed,
   markOfDrill,
   needsAdvice,
   renderRoundTotals,
@@ -33,8 +34,8 @@ const maxTableWidth = 110;
 /** The details have the rest of a longer correction, such as a diff. */
 const maxAdviceRows = 6;
 
-const countExtraKeys = ({ done, keys, fewestKeys }: DrillResult): number | undefined =>
-  done && fewestKeys !== undefined ? Math.max(0, keys - fewestKeys) : undefined;
+const countExtraKeys = ({ done, keys, fewestKeys, ignoresSpeed }: DrillResult): number | undefined =>
+  done && !ignoresSpeed && fewestKeys !== undefined ? Math.max(0, keys - fewestKeys) : undefined;
 
 /** Corrected and skipped drills come first, and then those that took the largest share of their target. */
 const rankByNeed = (results: readonly DrillResult[]): DrillResult[] =>
@@ -42,26 +43,27 @@ const rankByNeed = (results: readonly DrillResult[]): DrillResult[] =>
     (a, b) => Number(!a.slips) - Number(!b.slips) || Number(a.done) - Number(b.done) || b.time / b.par - a.time / a.par,
   );
 
-function createTable({ theme, translations, width: available }: TextStyle) {
+function createTable(round: DrillRound, { theme, translations, width: available }: TextStyle) {
   const width = Math.min(maxTableWidth, available);
-  const barWidth = width < 70 ? 0 : 24;
+  const hasSpeed = judgesSpeed(round);
+  const barWidth = width < 70 || !hasSpeed ? 0 : 24;
   const join = (title: string, time: string, bar: string, keys: string): string =>
     `${fitToWidth(title, width - timeWidth - barWidth - keysWidth - 2)}${alignRight(time, timeWidth)}  ${fitToWidth(bar, barWidth)}${alignRight(keys, keysWidth)}`;
   const label = (name: string): string => translations.format(`result.columns.${name}`);
   const renderRow = (result: DrillResult): string => {
-    const { done, time, par, inPar } = result;
+    const { done, time, par, inPar, ignoresSpeed } = result;
     const extra = countExtraKeys(result);
-    const emphasis = done && !inPar ? theme.strong : String;
+    const emphasis = done && !inPar && !ignoresSpeed ? theme.strong : String;
     const seconds = translations.format('drill.seconds', { seconds: Math.round(time / 1000) });
     return join(
       `${renderMark(done ? markOfDrill(result) : 'none', theme)} ${formatDrillTitle(translations, { id: result.drill, title: result.title })}`,
       done ? emphasis(seconds) : label(result.isPracticed ? 'practiced' : 'skipped'),
-      barWidth > 0 ? renderTargetBar(done ? time / 1000 / par : 0, barWidth, theme, theme.accent) : '',
+      barWidth > 0 && !ignoresSpeed ? renderTargetBar(done ? time / 1000 / par : 0, barWidth, theme, theme.accent) : '',
       (inPar ? theme.quiet : theme.strong)(extra ? `+${extra}` : String(extra ?? '')),
     );
   };
   const target = alignRight(label('target'), targetColumnOf(barWidth) + 3);
-  return { heading: theme.quiet(join('', label('time'), target, label('extraKeys'))), renderRow };
+  return { heading: theme.quiet(join('', label('time'), target, hasSpeed ? label('extraKeys') : '')), renderRow };
 }
 
 /** The command of one drill, if it fits in a row. The details have the others. */
@@ -75,7 +77,7 @@ function renderShorter(result: DrillResult, { theme, translations, width }: Text
 /** If rows are short, the drills that went best are left out. */
 function renderDrills(round: DrillRound, height: number, style: TextStyle): string[] {
   const { results } = round;
-  const { heading, renderRow } = createTable(style);
+  const { heading, renderRow } = createTable(round, style);
   const ranked = rankByNeed(results);
   const worst = ranked.find((result) => !result.correction && renderShorter(result, style).length > 0);
   const renderMore = (count: number, name: string): string =>
@@ -99,7 +101,7 @@ function renderDrills(round: DrillRound, height: number, style: TextStyle): stri
 }
 
 function renderRoundDetails(round: DrillRound, style: TextStyle): string[] {
-  const { heading, renderRow } = createTable(style);
+  const { heading, renderRow } = createTable(round, style);
   const rows = round.results.flatMap((result) => {
     const solution = result.correction
       ? [...renderCorrection(result, style), ...renderTip(result, style)]
@@ -132,13 +134,14 @@ function summarize(app: App, round: DrillRound): Summary {
     time: formatSpokenDuration(time, app.deps.translations),
   });
   const { speed, ...counts } = totals;
-  const figures = [
-    describeAccuracy(results, app.deps.translations),
+  const speedFigures = [
     app.translate('result.withinTarget', counts),
     ...(speed === undefined ? [] : [app.translate('sprint.pace', { speed })]),
   ];
+  const hasSpeed = judgesSpeed(round);
+  const figures = [describeAccuracy(results, app.deps.translations), ...(hasSpeed ? speedFigures : [])];
   const lines = [
-    isComplete ? describeTime(app, { time, best, target }) : '',
+    isComplete && hasSpeed ? describeTime(app, { time, best, target }) : '',
     ...(isSingleDrill(round) ? [] : [figures.join(' · ')]),
   ];
   return { mark, verdict, lines: totals.done > 0 ? lines : [] };

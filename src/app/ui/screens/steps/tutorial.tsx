@@ -1,5 +1,5 @@
 // A tutorial: one step with the commands to type and, once it is complete, an explanation. Every step has a hint and
-// a solution, and can be restored or skipped.
+// a solution, and can be restored or skipped. A user who knows the topic can test out at the challenge, without those.
 import { useLayoutEffect, useRef, useState } from 'react';
 import { type OpenTutorial, printable } from '#practice/session/index.ts';
 import { tutorialStepAt, viewedPageOf } from '#practice/session/labs/steps.ts';
@@ -70,6 +70,12 @@ function listRecoveryActions(app: App, shown: ShownStep, panes: Panes, skipTime:
         run: () => app.busy(app.translate('tutorial.skipping'), () => skipTime(seconds)),
       }
     : { name: 'tutorial.skipStep', run: () => app.confirm(app.translate('tutorial.confirmSkip'), skip) };
+  if (shown.isTestingOut) {
+    const run = (): void => reopenAfter(app, tutorial.id, () => runner.cancelTestOut());
+    const teachMe: Action = { name: 'tutorial.teachMe', key: 'solution', priority: 7, run };
+    return seconds ? [teachMe, { ...skipAction, key: 'skip' }] : [teachMe];
+  }
+
   const hint: Action = { name: 'lab.hint', key: 'hint', priority: 8, run: () => panes.showHelp(hintHelp(app, shown)) };
   const needsWhy = status.kind === 'stalled' || (status.kind === 'broken' && status.subject !== undefined);
   return [
@@ -78,6 +84,13 @@ function listRecoveryActions(app: App, shown: ShownStep, panes: Panes, skipTime:
     { ...skipAction, key: 'skip' },
   ];
 }
+
+const testOutAction = (app: App, id: string): Action => ({
+  name: 'tutorial.testOut',
+  key: 'grade',
+  priority: 9,
+  run: () => reopenAfter(app, id, () => app.session.tutorial.testOut()),
+});
 
 /** Offers to restore the step, or to start the whole tutorial again. */
 function restartAction(app: App, { lab, steps, status }: OpenTutorial): Action {
@@ -125,7 +138,7 @@ function leaveTutorial(app: App, to: ScreenName, title: string): void {
 }
 
 /** `startedAt` is set if the user began the first step on this screen. */
-function listNavigation(app: App, { lab, steps }: OpenTutorial, startedAt: number | undefined): Action[] {
+function listNavigation(app: App, { lab, steps, testOut }: OpenTutorial, startedAt: number | undefined): Action[] {
   const { tutorial } = app.session;
   const { translations } = app.deps;
   const viewed = viewedPageOf(steps);
@@ -146,15 +159,17 @@ function listNavigation(app: App, { lab, steps }: OpenTutorial, startedAt: numbe
     );
   const leave = (to: ScreenName) => (): void =>
     app.busy('', () => leaveTutorial(app, to, tutorialText(translations, lab, 'title')));
+  const previous: Action = {
+    name: 'tutorial.previous',
+    key: 'previous',
+    run: () => app.busy('', () => tutorial.move(-1)),
+  };
+  const notYet = testOut === 'chosen' ? 'tutorial.testingOut.notYet' : 'tutorial.notYet';
   return [
     steps.done
       ? { ...next, key: 'next', keys: ['enter'], isMain: true, run: goOn }
-      : { name: 'lab.next', key: 'next', run: () => app.showMessage(app.translate('tutorial.notYet')) },
-    {
-      name: 'tutorial.previous',
-      key: 'previous',
-      run: () => app.busy('', () => tutorial.move(-1)),
-    },
+      : { name: 'lab.next', key: 'next', run: () => app.showMessage(app.translate(notYet)) },
+    ...(testOut === 'chosen' ? [] : [previous]),
     { name: 'tutorial.exit', key: 'finish', run: leave('tutorials') },
     liveAction(app, app.screen.requests?.latest),
     {
@@ -198,7 +213,7 @@ interface TutorialProps {
 function TutorialScreen({ initial, terminals, startedAt }: TutorialProps) {
   const app = useApp();
   const [open] = useSession(initial, (session) => session.tutorial.current());
-  const { lab, steps, unmet, status } = open;
+  const { lab, steps, unmet, status, testOut } = open;
   const { done, count } = steps;
   const viewed = viewedPageOf(steps);
   // A new step and its explanation are shown whole, until the next command.
@@ -222,6 +237,7 @@ function TutorialScreen({ initial, terminals, startedAt }: TutorialProps) {
     status,
     unmet: done ? undefined : unmet,
     remoteHost: terminal.remoteHost,
+    isTestingOut: testOut === 'chosen',
   };
   const onCommand = (line: string, _keys: number, output: string): void => {
     prediction.skip(line);
@@ -252,7 +268,13 @@ function TutorialScreen({ initial, terminals, startedAt }: TutorialProps) {
       label={app.translate('work.labels.tutorial')}
       title={tutorialText(app.deps.translations, lab, 'title')}
       note={() => formatStepPosition(app, viewed, done ? viewed : viewed - 1, count)}
-      actions={[...prediction.actions, ...recovery, restartAction(app, open), ...listNavigation(app, open, startedAt)]}
+      actions={[
+        ...prediction.actions,
+        ...(testOut === 'possible' ? [testOutAction(app, lab.id)] : []),
+        ...recovery,
+        restartAction(app, open),
+        ...listNavigation(app, open, startedAt),
+      ]}
       about={['help.baseHost']}
     />
   );

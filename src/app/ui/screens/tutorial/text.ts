@@ -26,6 +26,8 @@ export interface ShownStep extends Pick<OpenTutorial, 'unmet' | 'status'> {
   answer?: number | 'skipped' | undefined;
   /** Set if the last command failed or has left a manifest invalid, until the next one starts. */
   failure?: { cause: string | undefined } | undefined;
+  /** The user has chosen "I know this", so the step has no hint. */
+  isTestingOut?: boolean;
 }
 
 const translateOr = (translations: Translations, { id }: Tutorial, path: string, english: string): string =>
@@ -46,9 +48,10 @@ const isOnWrongHost = ({ step, unmet, remoteHost }: ShownStep): boolean =>
 /** Returns why the step is incomplete. It is empty as long as nothing is wrong, as between two correct commands. */
 function describeProblem(translations: Translations, shown: ShownStep): string {
   const { tutorial, step, done, unmet, status, remoteHost } = shown;
+  const advice = shown.isTestingOut ? 'tutorial.testingOut' : 'tutorial';
   if (done) return '';
   if (status.kind === 'stalled' && !(step.solution && isOnWrongHost(shown)))
-    return translations.format('tutorial.stalled');
+    return translations.format(`${advice}.stalled`);
   if (!step.solution) return '';
   if (isOnWrongHost(shown) && status.kind !== 'partial')
     return translations.format(remoteHost ? 'tutorial.away' : 'tutorial.connect', {
@@ -57,11 +60,11 @@ function describeProblem(translations: Translations, shown: ShownStep): string {
 
   if (status.kind !== 'waiting' && shown.failure?.cause) return escapeText(shown.failure.cause);
   if (status.kind === 'broken' && status.subject)
-    return translations.format('tutorial.broken', { name: status.subject.name });
-  if (status.kind === 'broken') return shown.failure ? translations.format('tutorial.failed') : '';
+    return translations.format(`${advice}.broken`, { name: status.subject.name });
+  if (status.kind === 'broken') return shown.failure ? translations.format(`${advice}.failed`) : '';
   if (status.kind !== 'incomplete' && status.kind !== 'waiting') return '';
-  if (status.kind === 'incomplete' && status.hasFailed) return translations.format('tutorial.failed');
-  if (!unmet) return translations.format('tutorial.unexpectedOutput');
+  if (status.kind === 'incomplete' && status.hasFailed) return translations.format(`${advice}.failed`);
+  if (!unmet) return translations.format(`${advice}.unexpectedOutput`);
 
   const name = unmet.expectation;
   const what = translateOr(translations, tutorial, `expectations.${name}`, tutorial.expectations?.[name] ?? name);
@@ -79,11 +82,12 @@ function describeMistake(translations: Translations, shown: ShownStep): string {
 /** Returns what the user should do next: a sentence, if the commands need one, and the commands. */
 function describeNextAction(
   translations: Translations,
-  { tutorial, step, done, unmet }: ShownStep,
+  { tutorial, step, done, unmet, isTestingOut }: ShownStep,
 ): [string, ...string[]] {
   const solution = commandsOf(step.solution);
   if (done) return [translations.format('tutorial.already')];
   if (solution.length === 0) return [translations.format('tutorial.wait')];
+  if (isTestingOut) return [translations.format('tutorial.testingOut.task')];
   if (step.hints || step.challenge)
     return [translations.format(step.challenge ? 'tutorial.task' : 'tutorial.challenge')];
   if (unmet?.instead) return ['', unmet.instead];
