@@ -171,7 +171,7 @@ describe('status and the short forms', () => {
         'dr-generate-readiness-probe',
       ],
       lab: expect.stringMatching(/^gen-workloads-1-\d+$/),
-      steps: 13,
+      steps: 14,
       state: 'new',
       step: null,
       finishedAt: null,
