@@ -9,6 +9,8 @@ export interface GoRegexp {
   test(text: string): boolean;
   /** Returns up to `most` successive matches, or all of them if `most` is negative. */
   findAll(text: string, most?: number): string[];
+  /** Like `findAll`, but each match is a list of the whole text and its groups. An unmatched group starts at -1. */
+  findAllGroups(text: string, most: number): { text: string; start: number; name: string }[][];
   /** Returns the first match and its groups, keyed by index and by name, or undefined if there is no match. */
   groups(text: string): Readonly<Record<string, string>> | undefined;
   /** Replaces all matches. In `by`, `$1` and `${name}` refer to groups. */
@@ -23,6 +25,8 @@ interface Match {
   start: number;
   end: number;
   groups: readonly string[];
+  /** Valid until the next match is requested. */
+  startOf(group: number): number;
 }
 
 const cache = new Map<string, GoRegexp>();
@@ -37,7 +41,8 @@ function* matchesIn(compiled: RE2JS, text: string): Generator<Match> {
     const end = matcher.end();
     if (start === end && start === last) continue;
     last = end;
-    yield { start, end, groups: Array.from({ length: compiled.groupCount() + 1 }, (_, i) => matcher.group(i) ?? '') };
+    const groups = Array.from({ length: compiled.groupCount() + 1 }, (_, i) => matcher.group(i) ?? '');
+    yield { start, end, groups, startOf: (group) => matcher.start(group) };
   }
 }
 
@@ -53,6 +58,15 @@ function compile(pattern: string): GoRegexp {
       for (const { groups } of matchesIn(compiled, text)) {
         found.push(groups[0] as string);
         if (found.length === most) break;
+      }
+      return found;
+    },
+    findAllGroups(text, most) {
+      const names = new Map(Object.entries(compiled.namedGroups()).map(([name, number]) => [number, name]));
+      const found = [];
+      for (const { groups, startOf } of matchesIn(compiled, text)) {
+        if (found.length === most) break;
+        found.push(groups.map((group, i) => ({ text: group, start: startOf(i), name: names.get(i) ?? '' })));
       }
       return found;
     },

@@ -19,7 +19,6 @@ export interface JqHost {
 /** Implemented by JqInterpreter. */
 export interface JqEvaluator {
   readonly host: JqHost;
-  operate(operator: string, a: JqValue, b: JqValue): JqValue;
   /** Counts one step since the last yield to other processes. Throws if the limit is exceeded. */
   step(): void;
   /** Whether enough has been computed since the last pause, including the members that the caller has copied. */

@@ -9,7 +9,7 @@ import { applyJqFormat } from './formats.ts';
 import { jqNativeFunctions } from './functions.ts';
 import { indexItem, iterateItem, type JqItem, type JqOutputs, type JqPausableOutputs, recurseItem } from './items.ts';
 import { formatTruncatedJson } from './json.ts';
-import { applyJqOperator as operations } from './operators.ts';
+import { applyJqOperator } from './operators.ts';
 import type { JqPath } from './paths.ts';
 import { type JqClosure, type JqFunction, type JqScope, withFunction } from './scope.ts';
 import { evaluateAssignment } from './update.ts';
@@ -63,9 +63,6 @@ export class JqInterpreter implements JqEvaluator {
   constructor(
     readonly host: JqHost,
     private readonly root: JqScope,
-    /** The native builtins. yq passes an extended set. */
-    private readonly functions = jqNativeFunctions,
-    readonly operate = operations,
   ) {}
 
   /** Yields all outputs of the program for one input value. */
@@ -254,7 +251,7 @@ export class JqInterpreter implements JqEvaluator {
         return;
       case 'operator':
         for (const right of this.values(node.right, item, scope))
-          for (const left of this.values(node.left, item, scope)) yield this.operate(node.operator, left, right);
+          for (const left of this.values(node.left, item, scope)) yield applyJqOperator(node.operator, left, right);
         return;
       case 'logical':
         for (const left of this.values(node.left, item, scope)) {
@@ -367,7 +364,7 @@ export class JqInterpreter implements JqEvaluator {
       else yield* this.apply(found, args, item, scope);
       return;
     }
-    const native = this.functions[key];
+    const native = jqNativeFunctions[key];
     if (!native) throw new JqError(`${key} is not defined`);
     yield* native(this, item, ...args.map((node) => ({ node, scope })));
   }

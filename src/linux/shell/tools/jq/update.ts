@@ -4,6 +4,7 @@ import type { JqNode } from './ast.ts';
 import { JqDraft } from './draft.ts';
 import type { JqEvaluator } from './evaluator.ts';
 import type { JqItem } from './items.ts';
+import { applyJqOperator } from './operators.ts';
 import { deletePaths, getIn, type JqPath, setIn } from './paths.ts';
 import type { JqClosure, JqScope } from './scope.ts';
 import { isObject, isTrue, type JqValue } from './values.ts';
@@ -42,7 +43,7 @@ function assignPaths(
     const merged = operator === '+' ? draft.merge(before, operand) : undefined;
     if (merged !== undefined) return merged;
     draft.releasePart(before);
-    return jq.operate(operator, before, operand);
+    return applyJqOperator(operator, before, operand);
   };
 
   let whole = value;

@@ -76,7 +76,7 @@ export function formatJqNumber(value: number | JqNumberLiteral): string {
 const ranks = ['null', 'false', 'true', 'number', 'string', 'array', 'object'];
 const rank = (value: JqValue): number => ranks.indexOf(typeof value === 'boolean' ? String(value) : typeOf(value));
 /** Compares strings by code point, which matches UTF-8 byte order. */
-const compareStrings = (a: string, b: string): number => {
+export const compareStrings = (a: string, b: string): number => {
   if (a === b) return 0;
   let i = 0;
   while (i < a.length && a[i] === b[i]) i += 1;
