@@ -147,9 +147,9 @@ export class ClusterListeners {
   }
 
   /** `filter` may select only Pods that make network calls. */
-  private catchUpPods(filter: (pod: HostPod) => boolean): void {
+  private catchUpPods(filter: (pod: HostPod) => boolean, isUnobserved = false): void {
     for (const host of this.state.hosts)
-      if (hasLoadedPod(host, filter)) catchUpHostPods(host, this.contextOf(host), filter);
+      if (hasLoadedPod(host, filter)) catchUpHostPods(host, { ...this.contextOf(host), isUnobserved }, filter);
   }
 
   /** Call before reading a path: flushes lazily written container logs, volumes and etcd's database file. */
@@ -180,18 +180,18 @@ export class ClusterListeners {
     // A Pod may gain or lose its address. Pods are written too often to catch up every proxy server as well.
     else if (key.startsWith('/registry/pods/') && this.scriptsSimulatedAt !== now) {
       this.scriptsSimulatedAt = now;
-      this.catchUpPods(hasClientScript);
+      this.catchUpPods(hasClientScript, true);
     }
   }
 
-  /** Returns the requests per second that reach an IP address. A Service's load is split evenly among its endpoints. */
-  load(ip: string): number {
+  /** Returns the requests per second that reach each IP address. A Service's load is split evenly among its endpoints. */
+  measureLoad(): Map<string, number> {
     const { now } = this.state.sim;
-    let load = 0;
+    const load = new Map<string, number>();
     for (const host of this.state.hosts) {
       for (const { namespace, host: name, port, perSecond } of listOutgoingTraffic(host, this.contextOf(host))) {
         const backends = this.deps.network().resolveBackends(name, port, namespace, now);
-        if (backends.includes(ip)) load += perSecond / backends.length;
+        for (const ip of new Set(backends)) load.set(ip, (load.get(ip) ?? 0) + perSecond / backends.length);
       }
     }
     return load;

@@ -20,7 +20,7 @@ import { type ClusterState, usesPlaceholders } from './state.ts';
 export interface HostRuntimeDeps {
   server: ApiServer;
   network: PodNetworkFactory;
-  load(ip: string): number;
+  load(): ReadonlyMap<string, number>;
   /** Enqueues a key for a process at the given time. */
   wake(process: string, key: string, at: Instant): void;
 }

@@ -11,7 +11,7 @@ export interface ExecResponse<Session = Json, Following = Json> {
   /** Undefined while the command is running or waiting for input. */
   exitCode?: number;
   /** The output chunks with their timestamps. */
-  output: readonly { at: number; text: string; stream: 'stdout' | 'stderr' }[];
+  output: readonly { at: number; text: string; stream: 'stdout' | 'stderr'; isNotice?: true }[];
   /** The time at which the command exited, or up to which it has run. */
   endsAt: number;
   wants?: 'input' | 'line';

@@ -3,6 +3,7 @@
 import { maxStoredFileBytes } from '#lib/limits.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type ContainerExecResult, Conversation, type StreamInputs, type WorldOptions } from './conversation.ts';
+import { reportLastingProcess } from './lastingProcess.ts';
 import type { ContainerProgram, ContainerStartContext, FileChange } from './program.ts';
 import { imageOfStart } from './registry.ts';
 import { ReplayLog } from './replayLog.ts';
@@ -84,13 +85,38 @@ function worldBeside(
   return world;
 }
 
+type WorldFactory = (options: WorldOptions) => ContainerWorld;
+
+/** Runs a user's command with worlds beside the main process, and reports what it leaves running. */
+function runBeside(
+  start: ContainerStartContext,
+  program: ContainerProgram | undefined,
+  command: ContainerExecCommand,
+  run: (createWorld: WorldFactory) => ContainerExecResult | ExecStartFailure,
+): ContainerExecResult | ExecStartFailure {
+  const worlds: ContainerWorld[] = [];
+  const result = run((options) => {
+    const world = worldBeside(start, program, command, options);
+    worlds.push(world);
+    return world;
+  });
+  return 'startError' in result ? result : reportLastingProcess(result, worlds, command.at);
+}
+
 export function execInContainer(
   start: ContainerStartContext,
   program: ContainerProgram | undefined,
   command: ContainerExecCommand,
 ): ContainerExecResult | ExecStartFailure {
+  return runBeside(start, program, command, (createWorld) => runCommand(start, command, createWorld));
+}
+
+function runCommand(
+  start: ContainerStartContext,
+  command: ContainerExecCommand,
+  createWorld: WorldFactory,
+): ContainerExecResult | ExecStartFailure {
   const { argv, at, input, terminal, byLines, session, interruptedAt, inputs } = command;
-  const createWorld = (options: WorldOptions): ContainerWorld => worldBeside(start, program, command, options);
   const conversation = new Conversation({ now: at, interruptedAt, inputs, isInteractive: true, createWorld });
   if (session) return conversation.type(session, input ?? '');
 
@@ -141,6 +167,14 @@ export function attachToMain(
   given: ContainerStartContext,
   command: ContainerExecCommand,
 ): ContainerExecResult | ExecStartFailure {
+  return runBeside(given, undefined, command, (createBeside) => runAttached(given, command, createBeside));
+}
+
+function runAttached(
+  given: ContainerStartContext,
+  command: ContainerExecCommand,
+  createBeside: WorldFactory,
+): ContainerExecResult | ExecStartFailure {
   const { at, input = '', terminal, session } = command;
   const image = imageOfStart(given);
   const launched = resolveLaunch(given, image);
@@ -148,7 +182,7 @@ export function attachToMain(
 
   const { start } = launched;
   const createWorld = (options: WorldOptions): ContainerWorld => {
-    if (!options.isMain) return worldBeside(given, undefined, command, options);
+    if (!options.isMain) return createBeside(options);
     const changes = [...(start.changes?.() ?? []), ...options.changes];
     return createContainerWorld(
       { ...start, changes: () => changes },
@@ -179,7 +213,8 @@ export function execWithTimeout(
   at: Instant,
   timeout: number,
 ): { code: number; output: string; changes: readonly FileChange[]; end: Instant } {
-  const result = execInContainer(start, program, { argv, at, input: '', terminal: false, until: at + timeout });
+  const command = { argv, at, input: '', terminal: false, until: at + timeout };
+  const result = runCommand(start, command, (options) => worldBeside(start, program, command, options));
   // The command was written for the real image.
   if (start.placeholder) return { code: 0, output: '', changes: 'startError' in result ? [] : result.changes, end: at };
   if ('startError' in result) return { code: 1, output: result.startError, changes: [], end: at };

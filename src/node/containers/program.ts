@@ -56,6 +56,8 @@ export interface ContainerStartContext {
   since?: Instant;
   /** The periods during which the host was suspended and the program did not run. */
   sleeps?: readonly SleepPeriod[];
+  /** Set if nothing reads the program's output at the end of this run, so a load generator can skip more of it. */
+  isUnobserved?: true;
   /** The hostname inside the container, which is the Pod's name. */
   hostname: string;
   ip: string;

@@ -29,7 +29,7 @@ import {
   type PodNetworkFactory,
   type PodSyncContext,
 } from './podSyncContext.ts';
-import { measureNodeUsage, type NodeUsage } from './usage.ts';
+import { type LoadMeter, measureNodeUsage, type NodeUsage } from './usage.ts';
 
 export interface KubeletApi {
   containerLogs(pod: Pod, container: string, query: (name: string) => string | undefined): string;
@@ -69,7 +69,7 @@ export interface KubeletApiDeps {
   network?: PodNetworkFactory | undefined;
   runHostProgram?: KubeletContext['runHostProgram'];
   /** The requests per second that reach an IP address. */
-  load?(ip: string): number;
+  load?: LoadMeter;
   /** Catches up all simulated programs that may have sent requests to one of this kubelet's containers. */
   gather?(): void;
   caller?: KubeletCaller | undefined;

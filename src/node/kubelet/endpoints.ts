@@ -3,9 +3,9 @@ import { formatTime } from '#kubernetes/apimachinery/object.ts';
 import { type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { buildEffectiveConfig } from './configz.ts';
 import { ifReachable, type KubeletContext } from './podSyncContext.ts';
-import { measureNodeUsage, type NodeUsage, type RequestRateLookup } from './usage.ts';
+import { type LoadMeter, measureNodeUsage, type NodeUsage } from './usage.ts';
 
-type Endpoint = (host: HostState, context: KubeletContext, load: RequestRateLookup | undefined) => string;
+type Endpoint = (host: HostState, context: KubeletContext, load: LoadMeter | undefined) => string;
 
 const json = (value: object): string => JSON.stringify(value);
 
@@ -19,7 +19,7 @@ const pods: Endpoint = (host, { client }) =>
     items: ifReachable(() => client.list('pods', { fieldSelector: `spec.nodeName=${nodeNameOf(host)}` })) ?? [],
   });
 
-const usageOf = (host: HostState, context: KubeletContext, load: RequestRateLookup | undefined): NodeUsage =>
+const usageOf = (host: HostState, context: KubeletContext, load: LoadMeter | undefined): NodeUsage =>
   measureNodeUsage({ host, context, now: context.now }, load);
 
 const summary: Endpoint = (host, context, load) => {
@@ -89,5 +89,5 @@ export const serveKubeletEndpoint = (
   host: HostState,
   path: string,
   context: KubeletContext,
-  load: RequestRateLookup | undefined,
+  load: LoadMeter | undefined,
 ): string | undefined => endpoints[path.replace(/\/$/, '')]?.(host, context, load);

@@ -13,7 +13,7 @@ import {
 import { forwardToPodPort } from './forward.ts';
 import { createManualContainer, createManualSandbox, startManualContainer } from './manualContainers.ts';
 import { createPodSyncContext, type KubeletContext, type PodSyncContext } from './podSyncContext.ts';
-import { measureNodeUsage, type NodeUsage } from './usage.ts';
+import { type LoadMeter, measureNodeUsage, type NodeUsage } from './usage.ts';
 
 export interface ContainerEngine {
   exec(uid: string, container: string, request: ExecRequest): KubeletExecResult;
@@ -26,11 +26,7 @@ export interface ContainerEngine {
   startContainer(uid: string, name: string): string | undefined;
 }
 
-export function createContainerEngine(
-  host: HostState,
-  context: KubeletContext,
-  load: (ip: string) => number,
-): ContainerEngine {
+export function createContainerEngine(host: HostState, context: KubeletContext, load: LoadMeter): ContainerEngine {
   const syncContextFor = (uid: string): PodSyncContext | undefined => {
     const record = host.pods[uid];
     const pod = record && podForRecord(host, record, context);

@@ -259,7 +259,8 @@ export function attachToContainer(
   if ('startError' in result) throw internalError(result.startError);
 
   persistFileChanges(at, container, run, result.changes);
-  updateTask(run, { asked: [...(run.asked ?? []), ...chunksToLines(result.chunks)] });
+  const written = result.chunks.filter(({ isNotice }) => !isNotice);
+  updateTask(run, { asked: [...(run.asked ?? []), ...chunksToLines(written)] });
   if (result.ending) {
     const { code } = result.ending;
     recordTaskExit(run, { at: result.ending.at, code, reason: code === 0 ? 'Completed' : 'Error' });

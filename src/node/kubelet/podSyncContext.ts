@@ -20,6 +20,8 @@ export interface KubeletContext extends ComponentContext {
   network?: PodNetworkFactory | undefined;
   /** Reads the objects that the kubelet has cached, which works while the API server is unreachable. */
   cache?: Client | undefined;
+  /** Set if programs are caught up only because an input is about to change, so that nothing reads their logs now. */
+  isUnobserved?: boolean | undefined;
   /** Lets commands in a container run the node's programs after chroot. */
   runHostProgram?: HostProgramRunner | undefined;
 }

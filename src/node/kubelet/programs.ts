@@ -72,6 +72,7 @@ export function buildProgramStart(
     env: run.env,
     at: run.startedAt,
     ...(context.sleeps ? { sleeps: context.sleeps } : {}),
+    ...(context.isUnobserved ? { isUnobserved: true } : {}),
     hostname: hostnameOf(spec, pod, host),
     ip: record.sandbox?.ip ?? '',
     kernel: getKernelInfo(host, sync.now),

@@ -28,8 +28,9 @@ export interface NodeUsage {
 const system: ProgramUsage = { cpu: 38_000_000, memory: systemMemoryBytes };
 
 type UsageDeps = Pick<PodSyncContext, 'host' | 'context' | 'now'>;
-/** Returns the requests per second that reach an IP address. */
-export type RequestRateLookup = (ip: string) => number;
+/** Returns the requests per second that reach each IP address. It predicts every client, so call it only once. */
+export type LoadMeter = () => ReadonlyMap<string, number>;
+type RequestRateLookup = (ip: string) => number;
 
 const coresIn = (quantity: string | undefined): number | undefined =>
   quantity === undefined ? undefined : Number(parseQuantity(quantity).nanos) / 1e9;
@@ -108,12 +109,17 @@ function podsOn({ host, context }: UsageDeps, namespace: string | undefined): Ma
 /**
  * Measures the node. With `namespace`, only the Pods in that namespace are measured and included in the node's total.
  */
-export function measureNodeUsage(deps: UsageDeps, load: RequestRateLookup = () => 0, namespace?: string): NodeUsage {
+export function measureNodeUsage(deps: UsageDeps, measureLoad?: LoadMeter, namespace?: string): NodeUsage {
   const records = Object.values(deps.host.pods).filter(
     (record) => namespace === undefined || record.namespace === namespace,
   );
   const known = records.length > 0 ? podsOn(deps, namespace) : undefined;
   const own = { ...deps, context: { ...deps.context, client: withFindCache(deps.context.client) } };
+  let rates: ReadonlyMap<string, number> | undefined;
+  const load: RequestRateLookup = (ip) => {
+    rates ??= measureLoad?.();
+    return rates?.get(ip) ?? 0;
+  };
   const pods = records.flatMap((record) => {
     const pod = known?.get(record.uid);
     return pod ? podUsage(own, record, pod.spec, load) : [];

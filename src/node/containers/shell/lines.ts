@@ -6,6 +6,8 @@ export interface ContainerOutputChunk {
   at: Instant;
   text: string;
   stream: 'stdout' | 'stderr';
+  /** Set for a notice of the lab, which the program did not write. */
+  isNotice?: true;
 }
 
 const streams = ['stdout', 'stderr'] as const;

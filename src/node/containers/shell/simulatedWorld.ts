@@ -54,7 +54,7 @@ const maxStepsWithoutSleep = 20_000;
 const sampledIterations = 3;
 /**
  * An infinite loop that sends requests more often than `maxIterationMs` runs only about once per `intervalMs`, and only
- * in the last `windowMs` of a pause.
+ * in the last `windowMs` of a pause, or its last `intervalMs` if nothing reads the result.
  */
 const loadSampling = { maxIterationMs: 100, intervalMs: 250, windowMs: 30_000 };
 /** Minimum number of steps between checkpoints at a loop head. */
@@ -90,6 +90,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
   from: ProgramReplayState['from'];
   /** The shell that handles signals. */
   private handler: Shell | undefined;
+  private readonly shells: Shell[] = [];
   private isSignalled = false;
   private last: { state: string; at: Instant; lines: number; done: number } | undefined;
   /** Output lines that have no trailing newline yet. */
@@ -237,15 +238,18 @@ export class SimulatedContainerWorld implements ContainerWorld {
     this.hadSideEffect ||= replayLog.hadSideEffect || this.files.written.length > 0 || this.signals.length > 0;
     if (this.skippedSteps === 0 || this.hadSideEffect || this.signalDue !== undefined) return;
 
-    const skipped = awakeBetween(this.start, this.clock, this.until) - loadSampling.windowMs;
+    const windowMs = this.start.isUnobserved ? loadSampling.intervalMs : loadSampling.windowMs;
+    const skipped = awakeBetween(this.start, this.clock, this.until) - windowMs;
     if (skipped > 0) this.clock = afterAwakeTime(this.start, this.clock, skipped);
   }
 
   private saveCheckpoint({ isEndless, head }: ResumableLoop): void {
     // A session replays its command from the start, so it must not forget anything.
     if (!this.replayLog?.isCaughtUp || this.session) return;
+    // Each iteration of a load generator is expensive, and one shows what all of them do.
+    const isLoadGenerator = this.skippedSteps > 0;
     if (this.until !== Number.POSITIVE_INFINITY) {
-      const checkpoint = this.steps - this.kept < checkpointIntervalSteps ? undefined : head();
+      const checkpoint = isLoadGenerator || this.steps - this.kept >= checkpointIntervalSteps ? head() : undefined;
       if (!checkpoint) return;
       this.kept = this.steps;
       this.known.clear();
@@ -254,7 +258,8 @@ export class SimulatedContainerWorld implements ContainerWorld {
       const open = this.open.stdout || this.open.stderr ? { open: { ...this.open } } : {};
       this.from = { ...checkpoint, at: this.clock, ...open };
       this.replayLog.forget();
-    } else if (isEndless && this.rounds > sampledIterations && !this.signalDue) this.halted = 'endless';
+    } else if (isEndless && (isLoadGenerator || this.rounds > sampledIterations) && !this.signalDue)
+      this.halted = 'endless';
     if (isEndless) this.isEndless = true;
   }
 
@@ -383,6 +388,18 @@ export class SimulatedContainerWorld implements ContainerWorld {
     this.clock = at;
   }
 
+  get isHalted(): boolean {
+    return this.halted !== undefined;
+  }
+
+  get isInEndlessLoop(): boolean {
+    return this.iterationStart !== undefined;
+  }
+
+  get hasBackgroundTask(): boolean {
+    return this.shells.some(({ tasks }) => tasks.background.length > 0);
+  }
+
   get age(): number {
     return awakeBetween(this.start, this.start.past?.from?.at ?? this.start.at, this.clock);
   }
@@ -423,6 +440,7 @@ export class SimulatedContainerWorld implements ContainerWorld {
       options: shellDialectOptions(this, name),
     });
     if (env.PWD === undefined) shell.variables.mark('PWD', { exported: false });
+    this.shells.push(shell);
     return shell;
   }
 }

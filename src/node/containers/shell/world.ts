@@ -150,6 +150,11 @@ export interface ContainerWorld extends ShellMachine {
   pass(wait: ContainerWait): HaltReason | undefined;
   /** Ctrl-C arrives at a program that was waiting forever: its traps and the commands after it can run. */
   wake(at: Instant): void;
+  /** Whether the simulation stopped while the program was still running, and not waiting for input. */
+  readonly isHalted: boolean;
+  /** Whether the program has reached the head of a loop with no exit. Unlike `isEndless`, it needs no replay log. */
+  readonly isInEndlessLoop: boolean;
+  readonly hasBackgroundTask: boolean;
   /** Simulated run time, excluding time during which the host was suspended. */
   readonly age: number;
   /**

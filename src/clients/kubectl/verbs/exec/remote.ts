@@ -104,7 +104,9 @@ export function* runRemoteSession(
     else {
       // A process that never exits keeps running until the user interrupts it.
       yield { for: 'instant', at: result.endsAt };
-      result = sendInput({ stdin: '', ...(result.since ? { since: result.since } : {}) });
+      const next = sendInput({ stdin: '', ...(result.since ? { since: result.since } : {}) });
+      // Without `since`, the command has started again.
+      result = { ...next, output: next.output.filter(({ isNotice }) => !isNotice) };
     }
   }
   yield* replayOutput(call, result);
