@@ -252,6 +252,20 @@ export function resume(build) {
   );
 }
 
+const walkthrough = `kubectl apply -f https://k8s.io/examples/application/php-apache.yaml
+kubectl autoscale deployment php-apache --cpu=50% --min=1 --max=10
+kubectl run load --image=busybox -- sh -c 'while sleep 0.01; do wget -q -O- http://php-apache; done'`;
+
+/** The first command after a break, for which the cluster's ten waking minutes are simulated. */
+export function afterBreak(build) {
+  const measure = () => repeat(3, () => build.measure('kubectl get pods', { ahead: 15 * 60_000, onCopy: true }));
+  build.run('cka-lab ssh base bash -es', { input: walkthrough });
+  const busy = measure();
+
+  build.run('cka-lab start ca-rbac-sa-deployer');
+  return [ratioRow('after a break in the HPA walkthrough', busy), ratioRow('after a break in an idle lab', measure())];
+}
+
 /** `why` should take about as long as a check of the same broken cluster. */
 export function why(build) {
   const whys = [];

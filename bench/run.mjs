@@ -6,6 +6,7 @@ import { parseArgs } from 'node:util';
 import { app } from './app.mjs';
 import { Build } from './build.mjs';
 import {
+  afterBreak,
   createDeployment,
   diagnosis,
   exam,
@@ -53,6 +54,7 @@ const scenarios = {
   'first-start': firstStart,
   startup,
   resume,
+  break: afterBreak,
   app,
   shell,
   'shell-memory': shellMemory,

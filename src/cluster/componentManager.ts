@@ -16,7 +16,6 @@ import {
   CanceledError,
   type EventQueueEntry,
   LoopError,
-  type PeriodicResync,
   type RequeueAt,
   type SimProcess,
   type Simulation,
@@ -145,7 +144,7 @@ export class ComponentManager {
     };
   }
 
-  private reconcile(part: RegisteredComponent, key: string, mayThrottle: boolean): RequeueAt | PeriodicResync {
+  private reconcile(part: RegisteredComponent, key: string, mayThrottle: boolean): RequeueAt {
     const { component, program } = part;
     // The controller relists when its program reconnects.
     if (this.state.apiClients?.retryAt !== undefined && isControllerDisconnected(part, this.state.hosts))
@@ -184,8 +183,7 @@ export class ComponentManager {
     sim.retriedAt = sim.now;
     this.deps.simulation.agenda.expedite(
       (event) =>
-        event.failures !== undefined ||
-        (!event.round && this.components().get(event.process)?.component.computesBackoff === true),
+        event.failures !== undefined || this.components().get(event.process)?.component.computesBackoff === true,
       sim.now,
     );
   }

@@ -37,6 +37,8 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
   /** Called after the cluster is saved and the lock is released. */
   whenSaved: () => void = () => {};
   private instance: Instance | undefined;
+  /** Why `instance` is missing. A load in the background ignores its error, which the next use then reports. */
+  private acquireFailure: unknown;
   private isHeld = false;
   /** Set while the lease is held without the lock, because the lab home is full or read-only. */
   private lockFailure: DiskError | undefined;
@@ -62,7 +64,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
   }
 
   get cluster(): Instance {
-    if (!this.instance) throw new Error('internal error: the cluster is not loaded');
+    if (!this.instance) throw this.acquireFailure ?? new Error('internal error: the cluster is not loaded');
     return this.instance;
   }
 
@@ -115,9 +117,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
   private advanceSlice(): boolean {
     const { cluster, clock } = this;
     const due = clock.ended?.now ?? this.due();
-    const sleeps = cluster.sleep && due > clock.sleepsAt;
-    if (sleeps) cluster.postponeResyncs?.(due);
-    return advanceBriefly(cluster, sleeps ? clock.sleepsAt : due);
+    return advanceBriefly(cluster, cluster.sleep ? Math.min(due, clock.sleepsAt) : due);
   }
 
   private acquire(action: () => void): void {
@@ -127,7 +127,9 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
       completeTransaction(this.directory);
       this.loadLatest();
       action();
+      this.acquireFailure = undefined;
     } catch (error) {
+      this.acquireFailure = error;
       this.abandon();
       throw error;
     }

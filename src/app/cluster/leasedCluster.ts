@@ -13,8 +13,6 @@ export interface LeasedCluster<State> {
   advance(until: number, shouldPause?: () => boolean): void;
   /** Skips to `until` without running anything. A cluster without this method is simulated for the whole interval. */
   sleep?(until: number): void;
-  /** Postpones periodic resyncs, because the cluster is unattended before `until`. */
-  postponeResyncs?(until: number): void;
 }
 
 export interface TimedState {
@@ -67,7 +65,6 @@ export function passInterval(
   { sleepsAt, due }: Interval,
   advance: (until: number) => void,
 ): void {
-  if (cluster.sleep && due > sleepsAt) cluster.postponeResyncs?.(due);
   advance(cluster.sleep ? Math.min(due, sleepsAt) : due);
   cluster.sleep?.(due);
 }

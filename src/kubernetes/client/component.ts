@@ -1,6 +1,6 @@
 // The interface of a cluster component: its name, credential, watches and reconcile function.
 
-import type { Instant, PeriodicResync, RequeueAt, RetryBackoff, SleepPeriod } from '#lib/sim/index.ts';
+import type { Instant, RequeueAt, RetryBackoff, SleepPeriod } from '#lib/sim/index.ts';
 import { baselineRelease, type Release } from '#releases/index.ts';
 import type { KubeObject, ObjectMeta } from '../apimachinery/object.ts';
 import type { ObjectOf, ResourceName } from '../apis/types.ts';
@@ -133,5 +133,5 @@ export interface Component {
    * Moves the object identified by `key` toward its desired state. Returns when to requeue, if waiting for a watch
    * event is not enough.
    */
-  reconcile(key: string, context: ComponentContext): RequeueAt | PeriodicResync;
+  reconcile(key: string, context: ComponentContext): RequeueAt;
 }

@@ -14,8 +14,6 @@ export interface EventQueueEntry {
   process: string;
   key: string;
   failures?: number;
-  /** Set for a periodic resync, as opposed to a reconcile triggered by a change. */
-  round?: true;
 }
 
 const isEarlier = (a: EventQueueEntry, b: EventQueueEntry): boolean => a.at < b.at || (a.at === b.at && a.seq < b.seq);
@@ -53,24 +51,15 @@ export class EventQueue {
     return first;
   }
 
-  /** Postpones all periodic resyncs that are due before `until`. */
-  postponeResyncs(until: Instant): void {
-    this.postpone(({ round }) => round === true, until);
-  }
-
   /** Postpones all entries of a process that are due before `until`. */
   postponeProcess(name: string, until: Instant): void {
-    this.postpone(({ process }) => process === name, until);
+    for (const entry of this.entries) if (entry.at < until && entry.process === name) entry.at = roundInstant(until);
+    this.entries.sort((a, b) => a.at - b.at || a.seq - b.seq);
   }
 
   /** Moves the matching entries that are due later to `now`. They keep their count of failures. */
   expedite(matches: (entry: EventQueueEntry) => boolean, now: Instant): void {
     for (const entry of this.entries) if (entry.at > now && matches(entry)) entry.at = now;
-    this.entries.sort((a, b) => a.at - b.at || a.seq - b.seq);
-  }
-
-  private postpone(matches: (entry: EventQueueEntry) => boolean, until: Instant): void {
-    for (const entry of this.entries) if (entry.at < until && matches(entry)) entry.at = roundInstant(until);
     this.entries.sort((a, b) => a.at - b.at || a.seq - b.seq);
   }
 

@@ -4,7 +4,6 @@ export { fnv32, type RandomKey, seededBytes, seededHex, seededInt, seededSuffix,
 export {
   earliest,
   LoopError,
-  type PeriodicResync,
   type RequeueAt,
   type RetryBackoff,
   type ShouldPause,

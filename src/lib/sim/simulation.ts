@@ -10,14 +10,6 @@ export type RequeueAt = Instant | undefined;
 export const earliest = (looks: readonly RequeueAt[]): RequeueAt =>
   looks.reduce((a, b) => (a === undefined ? b : b === undefined ? a : Math.min(a, b)), undefined);
 
-/**
- * Requests a periodic resync. It has no effect unless something else changes, so it can be postponed while the cluster
- * is unattended.
- */
-export interface PeriodicResync {
-  round: Instant;
-}
-
 /** Exponential backoff: delays double from `base` up to `longest`, in milliseconds. */
 export interface RetryBackoff {
   base: number;
@@ -35,7 +27,7 @@ export interface SimProcess {
    * Moves the object identified by `key` toward its desired state. If this throws, the key is retried with backoff.
    * `mayThrottle` is false while a hot loop is suspected.
    */
-  reconcile(key: string, mayThrottle: boolean): RequeueAt | PeriodicResync;
+  reconcile(key: string, mayThrottle: boolean): RequeueAt;
 }
 
 /** The simulation's part of the saved cluster state. */
@@ -97,7 +89,6 @@ export class Simulation {
   private highestCount = 0;
   /** For each key that was in a hot loop, the time until which it is paused. */
   private readonly pausedUntil = new Map<string, Instant>();
-  private noRoundsBefore = 0;
   /** Whether the last advance was paused before it had run all due entries. */
   isPaused = false;
 
@@ -117,12 +108,6 @@ export class Simulation {
     const entry: EventQueueEntry = { at: Math.max(at, this.now), seq: this.state.seq++, process, key };
     if (failures) entry.failures = failures;
     this.agenda.enqueue(entry);
-  }
-
-  /** Postpones periodic resyncs until this time. */
-  postponeResyncs(until: Instant): void {
-    this.noRoundsBefore = until;
-    this.agenda.postponeResyncs(until);
   }
 
   /** Advances the clock to `until`, running all due entries, unless it is paused. */
@@ -195,15 +180,7 @@ export class Simulation {
     spendWork(workCosts.reconcile);
     try {
       const again = process.reconcile(entry.key, mayThrottle);
-      if (typeof again === 'object')
-        this.agenda.enqueue({
-          at: Math.max(again.round, this.noRoundsBefore),
-          seq: this.state.seq++,
-          process: entry.process,
-          key: entry.key,
-          round: true,
-        });
-      else if (again !== undefined) this.enqueue(entry.process, entry.key, again);
+      if (again !== undefined) this.enqueue(entry.process, entry.key, again);
     } catch (error) {
       this.driver.failed(entry, error);
       const failures = (entry.failures ?? 0) + 1;

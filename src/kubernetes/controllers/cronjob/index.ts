@@ -1,7 +1,7 @@
 // CronJob controller: creates a Job at each scheduled time. Mirrors pkg/controller/cronjob.
 import { errorMessage } from '#lib/errors.ts';
 import { deepCopy, parseTime } from '#lib/json.ts';
-import type { Instant, PeriodicResync, RequeueAt } from '#lib/sim/index.ts';
+import type { Instant, RequeueAt } from '#lib/sim/index.ts';
 import { controllerReference, formatTime, keyOf, splitKey } from '../../apimachinery/object.ts';
 import { ApiError, isReason } from '../../apimachinery/status.ts';
 import type { CronJob, Job, NewObject } from '../../apis/types.ts';
@@ -37,7 +37,7 @@ function keysOfCronJob({ type, object, old }: ObjectChange<CronJob>, { now }: Co
   return [scheduleChanged ? `${keyOf(object)} ${now}` : keyOf(object)];
 }
 
-function reconcile(key: string, context: ComponentContext): RequeueAt | PeriodicResync {
+function reconcile(key: string, context: ComponentContext): RequeueAt {
   const [own = '', since] = key.split(' ');
   const { namespace, name } = splitKey(own);
   const { client } = context;
@@ -63,7 +63,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt | Periodic
 
   // Creating a Job updates the status, which triggers a separate reconcile.
   const next = schedule.next(context.now);
-  return next === undefined || (since !== undefined && due !== undefined) ? undefined : { round: next };
+  return since !== undefined && due !== undefined ? undefined : next;
 }
 
 function scheduleOf(object: CronJob, context: ComponentContext): CronJobSchedule | undefined {

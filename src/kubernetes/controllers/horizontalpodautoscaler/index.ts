@@ -48,7 +48,7 @@ export const horizontalPodAutoscaler = (memory: HpaHistoryByKey): Component => (
     const elapsed = context.now - created;
     const isPeriodic = elapsed >= syncPeriodMs && elapsed % syncPeriodMs === 0;
     if (isPeriodic || hasUnobservedSpec(hpa, context)) new HpaSync(hpa, memory, context).run();
-    return { round: nextSyncTime(created, context.now) };
+    return nextSyncTime(created, context.now);
   },
 });
 
