@@ -2,6 +2,7 @@
 // restart.
 
 import { getTomlValue, parseToml, TomlError, type TomlTable } from '#lib/formats/toml.ts';
+import { getOwn } from '#lib/json.ts';
 import type { DeclaredKey } from '#lib/settings/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import {
@@ -13,13 +14,12 @@ import {
   readFile,
   unitEnvironmentOf,
 } from '#linux/host/index.ts';
+import { criPlugins, migrateConfig, versionOf } from './migrateConfig.ts';
 import { listContainerdNotices, removeUnknownKeys } from './settingNotices.ts';
 
 const path = '/etc/containerd/config.toml';
 
 export const defaultRuntimeType = 'io.containerd.runc.v2';
-/** The CRI plugin. Older configuration versions keep all CRI settings under it. */
-const cri = 'io.containerd.grpc.v1.cri';
 
 interface ContainerdConfig {
   /** Whether the CRI service is enabled. */
@@ -32,33 +32,21 @@ interface ContainerdConfig {
   systemdCgroup: boolean;
 }
 
-type ConfigKey =
-  DeclaredKey<'containerd'> | `io.containerd.${'grpc.v1.cri' | `cri.v1.${'images' | 'runtime'}`}` | 'runc';
+type ConfigKey = DeclaredKey<'containerd'> | 'runc';
 
 const getSetting = (table: unknown, ...keys: ConfigKey[]): unknown => getTomlValue(table, ...keys);
 const text = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined);
 const disabledIn = (file: TomlTable): string[] =>
   Array.isArray(file.disabled_plugins) ? file.disabled_plugins.map(String) : [];
-/** Configuration version 1 uses short plugin names. */
-const isFirstVersion = ({ version }: TomlTable): boolean => Number(version ?? 1) < 2;
 
 function interpretConfig(file: TomlTable): ContainerdConfig {
-  const isOld = Number(file.version ?? 1) < 3;
-  const own = getSetting(file.plugins, isFirstVersion(file) ? 'cri' : cri);
-  const [images, runtime] = isOld
-    ? [own, own]
-    : [
-        getSetting(file.plugins, 'io.containerd.cri.v1.images', 'pinned_images'),
-        getSetting(file.plugins, 'io.containerd.cri.v1.runtime'),
-      ];
-  const runtimes = Object.entries(getSetting(runtime, 'containerd', 'runtimes') ?? {});
-  const disabled = disabledIn(file).map((name) => (name === 'cri' ? cri : name));
+  const cri = getSetting(migrateConfig(file), 'plugins', 'cri');
+  const runtimes = Object.entries(getSetting(cri, 'containerd', 'runtimes') ?? {});
+  const sandboxImage = getSetting(cri, 'sandbox_image') ?? getSetting(cri, 'pinned_images', 'sandbox');
   return {
-    servesCri: ![cri, 'io.containerd.cri.v1.images', 'io.containerd.cri.v1.runtime'].some((plugin) =>
-      disabled.includes(plugin),
-    ),
-    sandboxImage: text(getSetting(images, isOld ? 'sandbox_image' : 'sandbox')) ?? 'registry.k8s.io/pause:3.10.2',
-    systemdCgroup: getSetting(runtime, 'containerd', 'runtimes', 'runc', 'options', 'SystemdCgroup') === true,
+    servesCri: !disabledIn(file).some((name) => name === 'cri' || criPlugins.includes(name)),
+    sandboxImage: text(sandboxImage) ?? 'registry.k8s.io/pause:3.10.2',
+    systemdCgroup: getSetting(cri, 'containerd', 'runtimes', 'runc', 'options', 'SystemdCgroup') === true,
     runtimes: new Map([
       ['runc', defaultRuntimeType],
       ...runtimes.map(([name, settings]): [string, string] => [
@@ -98,11 +86,18 @@ export const isCriAvailable = (host: HostState): boolean =>
 export const formatUnknownServiceError = (api: 'runtime' | 'image' = 'runtime'): string =>
   `rpc error: code = Unimplemented desc = unknown service runtime.v1.${api === 'image' ? 'Image' : 'Runtime'}Service`;
 
+/** The wording of containerd's parser for the library's messages. It reads any unknown value, such as `True`, as a number. */
+const goTomlMessages: Readonly<Record<string, string>> = {
+  'invalid value': 'incomplete number',
+  'illegal character in key': 'expected character =',
+};
+
 /** Returns the fatal error that containerd logs for an invalid configuration, or undefined if it is valid. */
 export function findConfigError(source: string): { error: string; position?: string } | undefined {
   try {
     const file = parseToml(source);
-    const unnamed = isFirstVersion(file) ? undefined : disabledIn(file).find((name) => !name.includes('.'));
+    // Version 1 uses short plugin names.
+    const unnamed = versionOf(file) < 2 ? undefined : disabledIn(file).find((name) => !name.includes('.'));
     return unnamed === undefined
       ? undefined
       : {
@@ -111,7 +106,7 @@ export function findConfigError(source: string): { error: string; position?: str
   } catch (error) {
     if (!(error instanceof TomlError)) throw error;
     const { row, column } = error;
-    const message = `toml: ${error.message}`;
+    const message = `toml: ${getOwn(goTomlMessages, error.message) ?? error.message}`;
     return {
       error: `failed to unmarshal TOML at row ${row} column ${column}: ${message}`,
       position: `column=${column} error=${JSON.stringify(message)} file=${path} row=${row}`,

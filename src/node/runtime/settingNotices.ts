@@ -4,24 +4,14 @@ import type { Json } from '#lib/json.ts';
 import { listSettingNotices } from '#lib/settings/notices.ts';
 import { type HostState, parseArgvFlags, unitEnvironmentOf } from '#linux/host/index.ts';
 import defaults from './defaults.json' with { type: 'json' };
+import { migrateConfig } from './migrateConfig.ts';
 
-const criPlugins = ['cri', 'io.containerd.grpc.v1.cri', 'io.containerd.cri.v1.images', 'io.containerd.cri.v1.runtime'];
-
-/** Rewrites a configuration to the names that lib/settings/containerd.ts uses. */
-function normalizeConfig({ plugins, ...rest }: Json): Json {
-  const entries = Object.entries(isTomlTable(plugins) ? plugins : {});
-  const cri: Json = Object.assign(
-    {},
-    ...entries.flatMap(([name, table]) => (criPlugins.includes(name) ? [table] : [])),
-  );
-  const runtimes = Object.values(cri.containerd?.runtimes ?? {});
-  return {
-    ...rest,
-    plugins: {
-      ...Object.fromEntries(entries.filter(([name]) => !criPlugins.includes(name))),
-      cri: { ...cri, containerd: { ...cri.containerd, runtimes } },
-    },
-  };
+/** The declaration treats the runtime handlers as a list. */
+function normalizeConfig(file: TomlTable): Json {
+  const config: Json = migrateConfig(file);
+  const { containerd } = config.plugins.cri;
+  containerd.runtimes = Object.values(containerd.runtimes ?? {});
+  return config;
 }
 
 const listKeys = (table: Json): string[] =>

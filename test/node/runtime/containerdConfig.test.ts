@@ -49,7 +49,8 @@ it('fails to start with an invalid config file', async () => {
       'journalctl -u containerd -n 1 -o cat; systemctl is-active containerd',
       'Failed to start containerd.service - containerd container runtime.\nactivating\n',
     ],
-    [words, 'containerd: failed to unmarshal TOML at row 7 column 17: toml: illegal character in key\n'],
+    [words, 'containerd: failed to unmarshal TOML at row 7 column 17: toml: expected character =\n'],
+    [`sed 's/= true/= True/' config.toml > ${file}; sleep 6; ${words} | cut -d: -f3-`, ' toml: incomplete number\n'],
     [`cp config.toml ${file}; sleep 6; systemctl is-active containerd`, 'active\n'],
     [`(cat config.toml; echo '[extra]'; echo '[extra]') > ${file}; systemctl restart containerd`, failed],
     [`${words} | cut -d: -f3-`, ' toml: trying to redefine an already defined table or value\n'],
@@ -76,4 +77,22 @@ it('uses the configured sandbox image', async () => {
   // Any other existing image works.
   await user.type(`ssh node01 "sudo sed -i 's/pause:9.9/pause:3.9/' ${file}; sudo systemctl restart containerd"`);
   expect(await user.type('sleep 30; kubectl get pod web --no-headers | cut -c-22')).toContain('web   1/1   Running');
+});
+
+const handler = (plugin: string) => `[plugins."${plugin}".containerd.runtimes.runc.options]\\nSystemdCgroup`;
+const [current, old] = [handler('io.containerd.cri.v1.runtime'), handler('io.containerd.grpc.v1.cri')];
+
+it('reads the current table in a file of any version, and an old table only in an old file', async () => {
+  const read = 'sleep 10; systemctl restart containerd; crictl info | grep -o "SystemdCgroup.: [a-z]*"';
+  const cases = [
+    [`${current} = true`, true],
+    [`version = 2\\n${current} = true`, true],
+    [`${old} = true`, true],
+    [`${handler('cri')} = true`, true],
+    [`version = 2\\n${old} = true\\n${current} = false`, false],
+    [`version = 3\\n${old} = true`, false],
+  ] as const;
+  await expectScreens(
+    ...cases.map(([text, value]) => [`printf '${text}\\n' > ${file}; ${read}`, `SystemdCgroup": ${value}\n`] as const),
+  );
 });
