@@ -1,4 +1,5 @@
-// The fields of built-in kinds that refer to other objects by name.
+// The fields of built-in kinds that refer to other objects by name. Kustomize renames neither an IngressClass's references
+// nor those of Gateway API's kinds.
 
 /** The path of the Pod spec in each kind that has one. */
 const podSpecs: Readonly<Record<string, string>> = {
@@ -93,7 +94,6 @@ export const nameReferences: readonly NameReference[] = [
     ['APIService', 'spec/service/name'],
     ['ValidatingWebhookConfiguration', 'webhooks/clientConfig/service'],
     ['MutatingWebhookConfiguration', 'webhooks/clientConfig/service'],
-    ['HTTPRoute', 'spec/rules/backendRefs/name'],
   ]),
   ...referencesTo({ kind: 'Role', group: rbac }, [['RoleBinding', 'roleRef/name']]),
   ...referencesTo({ kind: 'ClusterRole', group: rbac }, [
@@ -125,5 +125,4 @@ export const nameReferences: readonly NameReference[] = [
     ['PodTemplate', 'ReplicaSet'],
   ),
   ...referencesTo({ kind: 'ValidatingAdmissionPolicy' }, [['ValidatingAdmissionPolicyBinding', 'spec/policyName']]),
-  ...referencesTo({ kind: 'IngressClass', group: 'networking.k8s.io' }, [['Ingress', 'spec/ingressClassName']]),
 ];

@@ -34,6 +34,18 @@ const variant = (directory: string, fields: string): Record<string, string> => (
 });
 
 const cases: Record<string, Record<string, string>> = {
+  'a prefix leaves the backend of an HTTPRoute alone': {
+    'kustomization.yaml': 'resources: [all.yaml]\nnamePrefix: prod-\n',
+    'all.yaml': `apiVersion: v1
+kind: Service
+metadata: {name: web}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {name: front}
+spec: {rules: [{backendRefs: [{name: web}]}]}
+`,
+  },
   'two variants of one base refer to their own ConfigMap': {
     ...base,
     ...variant('blue', 'namePrefix: blue-'),
