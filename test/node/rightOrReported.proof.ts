@@ -169,6 +169,21 @@ const cases: Record<string, string[]> = {
     createCertManagerObject('Issuer', ''),
     createCertManagerObject('Issuer', 'ca: {secretName: ""}'),
   ],
+  'files that stand in for real ones': [
+    'kubectl create secret generic s1 --from-literal=k=topsecretvalue; cd /var/lib/etcd/member',
+    'grep -ac topsecretvalue snap/db snap/db; strings wal/*.wal | wc -l',
+    'cp snap/db /tmp/a; cat /tmp/a > /tmp/b; sha256sum /tmp/a /tmp/b | cut -c-64 | uniq | wc -l; cat /tmp/b | grep -c secret',
+  ],
+  'programs and settings of a host': [
+    'perl -e 1; csplit; vimdiff; k9s; apt-get install perl 2>&1 | tail -n 2',
+    'timedatectl set-timezone Asia/Seoul; timedatectl set-timezone Asia/Soul',
+    'mkdir d; touch d/f; chmod -Rv 755 d',
+    "echo 'PermitRootLogin no' >> /etc/ssh/sshd_config; systemctl restart ssh",
+    "mkdir /etc/containerd/conf.d; echo 'version = 3' > /etc/containerd/conf.d/a.toml",
+  ],
+  'another flag of an add-on whose flags are not recorded': [
+    'kubectl run manager --image=quay.io/jetstack/cert-manager-controller:v1.18.2 -- --v=4 --bogus; sleep 20',
+  ],
   "Kustomize's plugins and vars": [
     'vars',
     'transformers',

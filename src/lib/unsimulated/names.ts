@@ -3,7 +3,7 @@
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 
-/** Programs that are installed separately on a host, grouped by what the lab offers instead. */
+/** Programs of a host that most images lack, grouped by what the lab offers instead. */
 export const hostPrograms: readonly (readonly [names: readonly string[], alternative: string])[] = [
   [
     words('docker docker-compose dockerd podman buildah buildctl skopeo crane'),
@@ -15,12 +15,17 @@ export const hostPrograms: readonly (readonly [names: readonly string[], alterna
   ],
   [words('kustomize'), 'Use "kubectl kustomize" or "kubectl apply -k".'],
   [words('kubectx kubens'), 'Use "kubectl config use-context" or "kubectl config set-context --current --namespace".'],
-  [words('k9s stern kubetail kubecolor oc'), 'Use kubectl.'],
+  [
+    words('k9s stern kubetail kubecolor oc'),
+    'Use kubectl, or run "cka-lab serve" to connect the real program on your computer.',
+  ],
   [words('argocd calicoctl cilium cmctl flux hubble istioctl kyverno linkerd velero'), 'Use kubectl or helm.'],
   [words('mkcert'), 'Use openssl.'],
   [words('git gh'), 'Clone the repository on your computer, and copy it with "cka-lab scp -r".'],
   [words('brew dnf snap yum'), 'Use apt-get.'],
-  [words('emacs nvim'), 'Use vim or nano.'],
+  [words('emacs ex nvim rview vimtutor'), 'Use vim or nano.'],
+  [words('vimdiff'), 'Use diff.'],
+  [words('perl'), 'Use sed or awk.'],
   [words('reset tset'), 'Use clear. To restart a lab, run "cka-lab reset".'],
   [words('getopt'), 'Use the getopts builtin.'],
   [words('fc'), 'To edit a command, press Ctrl-X Ctrl-E.'],
@@ -41,6 +46,24 @@ export const hostPrograms: readonly (readonly [names: readonly string[], alterna
       gpasswd groupmod kubebuilder node pager ssh-keyscan sshpass trivy`),
     '',
   ],
+  // The rest of Debian 12's essential packages.
+  [
+    words(`add-shell addpart agetty b2sum basenc bashbug blkdiscard blkzone blockdev captoinfo chcon chcpu chmem
+      choom chrt clear_console csplit ctrlaltdel dash deb-systemd-helper deb-systemd-invoke delpart diff3 dir
+      dircolors dnsdomainname domainname dpkg-deb dpkg-divert dpkg-fsys-usrunmess dpkg-maintscript-helper
+      dpkg-realpath dpkg-split dpkg-statoverride dpkg-trigger factor faillog findfs fmt fsck fsck.cramfs
+      fsck.minix fsfreeze fstab-decode fstrim getconf getty gzexe hardlink hostid i386 iconv iconvconfig infocmp
+      infotocap installkernel invoke-rc.d ipcmk ipcrm ipcs ischroot isosize killall5 lastb lastlog ld.so
+      ldattach ldconfig ldd link linux32 linux64 locale localedef login logname lsipc lslocks lslogins lsmem
+      mcookie md5sum.textutils mesg mkfs mkfs.bfs mkfs.cramfs mkfs.minix mountpoint namei newgrp nisdomainname
+      nologin partx pathchk perl5.36.0 pinky pivot_root pldd pr prlimit ptx rbash readprofile remove-shell
+      rename.ul resizepart rgrep rmt-tar rtcwake run-parts runcon runuser savelog script scriptlive scriptreplay
+      sdiff setarch setpriv setterm sg start-stop-daemon stdbuf sulogin sum swaplabel switch_root tabs tarcat
+      tempfile tic toe tsort tzselect uclampset uncompress update-alternatives update-passwd update-rc.d
+      update-shells users utmpdump vdir wall wdctl which.debianutils wipefs x86_64 ypdomainname zcmp zdiff zdump
+      zforce zic zless zmore znew zramctl`),
+    '',
+  ],
 ];
 
 /** Programs of the base system, which nearly every host and image has. */
@@ -57,7 +80,7 @@ export const packages: readonly string[] = words(`acl ansible apache2 apparmor a
   docker-compose-plugin emacs etcd etcd-server fail2ban falco fd-find firewalld fish fzf g++ gcc gh golang
   golang-go helm httpie iftop iotop iperf iperf3 iptables-persistent iputils-arping iputils-tracepath keepalived kubectx
   libnss3-tools lvm2 lynx mariadb-client mariadb-server mkcert moreutils mtr mysql-client mysql-server ncat ncdu neovim
-  nfs-kernel-server nftables nginx nodejs npm ntp parted pipx podman postgresql postgresql-client python3-venv
+  nfs-kernel-server nftables nginx nodejs npm ntp parted perl perl-base pipx podman postgresql postgresql-client python3-venv
   python3-yaml redis redis-server redis-tools ripgrep ruby shellcheck siege skopeo snapd sqlite3 sshpass stress stress-ng
   terraform trivy tshark ufw uuid-runtime whois wireguard wrk xfsprogs yamllint zsh`);
 

@@ -33,6 +33,16 @@ const hasLimitedSudoRule = (host: HostState): boolean =>
     ({ line }) => !/^(Defaults|@include|\w+_Alias)/.test(line) && !/=\s*(\(.*\))?\s*(\w+:\s*)*ALL$/.test(line),
   );
 
+/** Debian's own lines, and those that restate what the lab does. */
+const assumedSshSetting =
+  /^(Include|AcceptEnv|Subsystem)\s|^(KbdInteractiveAuthentication|PrintMotd)\s+no$|^(UsePAM|X11Forwarding|PubkeyAuthentication)\s+yes$|^Port\s+22$/i;
+
+const hasSshSetting = (host: HostState): boolean =>
+  listLines(host, /^\/etc\/ssh\/sshd_config($|\.d\/.*\.conf$)/).some(({ line }) => !assumedSshSetting.test(line));
+
+const hasContainerdImport = (host: HostState): boolean =>
+  listLines(host, /^\/etc\/containerd\/conf\.d\/[^/]+\.toml$/).length > 0;
+
 const rules: readonly [isPresent: (host: HostState) => boolean, subject: string, alternative: string][] = [
   [hasCronJob, 'running a cron job on a host', 'Run the command yourself, or use a CronJob.'],
   [
@@ -41,6 +51,8 @@ const rules: readonly [isPresent: (host: HostState) => boolean, subject: string,
     'Only modprobe, swapoff, sysctl and writes to /proc/sys take effect. Use a systemd unit.',
   ],
   [hasLimitedSudoRule, 'limiting a sudoers rule to some commands', 'The rule allows every command.'],
+  [hasSshSetting, 'a setting of the SSH server', 'Logins work as before.'],
+  [hasContainerdImport, 'importing a file from /etc/containerd/conf.d', 'Put its settings in config.toml.'],
 ];
 
 /** Call after the user may have changed files. */

@@ -30,6 +30,8 @@ export interface ShellFileSystem {
   /** The sorted names in a directory; undefined if the directory does not exist. */
   names(path: string): string[] | undefined;
   read(path: string): string;
+  /** Whether a file has a size, but only a placeholder as its text. */
+  isStandIn?(path: string): boolean;
   /** `added` is the end of `text`, if the write only appends it. */
   write(path: string, text: string, added?: string): void;
   /**

@@ -129,6 +129,12 @@ export class HostFiles implements ShellFileSystem {
     return file.taken === undefined ? file.text : readFilledText(file.text, file.size);
   }
 
+  isStandIn(path: string): boolean {
+    // A process substitution has a path, but no file.
+    const info = this.stat(path) && this.found(path).file;
+    return info?.size !== undefined && info.taken === undefined;
+  }
+
   write(path: string, text: string): void {
     const real = this.real(path) ?? this.resolveNewPath(path);
     const file = this.entry(real);

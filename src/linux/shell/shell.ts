@@ -235,9 +235,14 @@ export class ShellInterpreter implements Shell {
     return text;
   }
 
-  open(path: string): InputSource {
+  open(path: string, onRead?: (text: string) => void): InputSource {
     if (path === '/dev/stdin' || path === '/dev/fd/0') return this.standard.input;
-    return openDevice(this, this.resolve(path)) ?? new TextSource(this.readFile(path), true);
+    const device = openDevice(this, this.resolve(path));
+    if (device) return device;
+
+    const text = this.readFile(path);
+    onRead?.(text);
+    return new TextSource(text, true);
   }
 
   private current: ShellIo | undefined;

@@ -123,8 +123,8 @@ export interface Shell {
   process(environment: Readonly<Record<string, string>>): Shell;
   /** Reads a file, or the output of a process substitution. */
   readFile(path: string): string;
-  /** Opens a file as a stream, which is necessary for infinite devices. */
-  open(path: string): InputSource;
+  /** Opens a file as a stream, which is necessary for infinite devices. `onRead` receives a regular file's text. */
+  open(path: string, onRead?: (text: string) => void): InputSource;
   /** The streams of the current command. Substitutions print their errors there. */
   standard: ShellIo;
   /** Starts a program as a background job. */

@@ -1,4 +1,5 @@
 // timedatectl: shows a host's time, time zone and NTP status.
+import { isTimeZone } from '#lib/go/timeZone.ts';
 import { getOwn } from '#lib/json.ts';
 import { type CommandCall, dateText, defineSyncTool, reportUnsimulated, type ToolOptions } from '#linux/shell/index.ts';
 import { type HostMachine, machineOf } from './commandEnvironment.ts';
@@ -55,7 +56,9 @@ const setVerbs: Readonly<Record<string, (call: CommandCall, machine: HostMachine
     // UTC is represented by the absence of the /etc/localtime symlink.
     const isLinked = zone !== 'UTC';
     if (isLinked && files.stat(zones + zone)?.directory !== false)
-      return printSystemdError(call, `Failed to set time zone: Invalid or not installed time zone '${zone}'`);
+      return isTimeZone(zone)
+        ? reportUnsimulated(call, `set-timezone ${zone}`, 'All hosts use UTC.')
+        : printSystemdError(call, `Failed to set time zone: Invalid or not installed time zone '${zone}'`);
     if (files.stat('/etc/localtime', false)) files.remove('/etc/localtime');
     if (isLinked) files.link(`..${zones}${zone}`, '/etc/localtime');
     return 0;

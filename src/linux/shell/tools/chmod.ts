@@ -1,9 +1,18 @@
 // The `chmod` command: changes file modes.
 import { deriveCall, type ShellCommand } from '../machine.ts';
+import { formatFileMode } from './ls.ts';
 import { parseFileMode } from './modes.ts';
 import { printToolError } from './options.ts';
 import { walkPaths } from './pathHelpers.ts';
 import { defineSyncTool, reportMissingOperand, tryFileOperation } from './tool.ts';
+
+const formatMode = (mode: number): string =>
+  `${mode.toString(8).padStart(4, '0')} (${formatFileMode({ mode, directory: false }).slice(1)})`;
+
+const describeChange = (name: string, before: number, after: number): string =>
+  before === after
+    ? `mode of '${name}' retained as ${formatMode(after)}\n`
+    : `mode of '${name}' changed from ${formatMode(before)} to ${formatMode(after)}\n`;
 
 const changeModes = defineSyncTool(
   ['R|recursive', 'v|verbose', 'f|silent', '!c|changes', '!reference='],
@@ -17,7 +26,8 @@ const changeModes = defineSyncTool(
     const { files } = call.shell.machine;
     let status = 0;
     for (const word of words) {
-      for (const path of walkPaths(call, call.shell.resolve(word), options.has('R'))) {
+      const root = call.shell.resolve(word);
+      for (const path of walkPaths(call, root, options.has('R'))) {
         const found = files.stat(path);
         if (!found) {
           status = printToolError(call, `cannot access '${word}': No such file or directory`);
@@ -34,6 +44,7 @@ const changeModes = defineSyncTool(
           )
         )
           status = 1;
+        else if (options.has('v')) call.out.push(describeChange(word + path.slice(root.length), found.mode, bits));
       }
     }
     return status;

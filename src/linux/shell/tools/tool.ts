@@ -16,6 +16,8 @@ interface ToolConfig {
   inOrder?: boolean;
 }
 
+import { reportStandInFile } from './standInFiles.ts';
+
 /** Defines a command that parses the given options and then runs `program`. Other real options get the lab's notice. */
 export function defineTool(
   optionSpec: readonly string[],
@@ -110,7 +112,11 @@ export function* readInputFiles(
     else
       tryFileOperation(
         call,
-        () => out.push({ name, text: call.shell.readFile(name) }),
+        () => {
+          const text = call.shell.readFile(name);
+          reportStandInFile(call, name, text);
+          out.push({ name, text });
+        },
         (reason) => formatError(name, reason),
       );
   }
@@ -142,6 +148,9 @@ export const reportExtraOperand = (call: CommandCall, word: string): number =>
 export const isDirectory = ({ shell }: CommandCall, name: string): boolean =>
   shell.machine.files.stat(shell.resolve(name))?.directory === true;
 
+export const openFile = (call: CommandCall, name: string): InputSource =>
+  call.shell.open(name, (text) => reportStandInFile(call, name, text));
+
 /** Opens an operand, where `-` is standard input. Prints an error and returns undefined if it cannot be opened. */
 export function openOperand(
   call: CommandCall,
@@ -149,7 +158,7 @@ export function openOperand(
   formatError = (reason: string) => `${name}: ${reason}`,
 ): InputSource | undefined {
   try {
-    return name === '-' ? call.input : call.shell.open(name);
+    return name === '-' ? call.input : openFile(call, name);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     printToolError(call, formatError(error.message));

@@ -9,6 +9,7 @@ const componentImage = (name: string, port: number) =>
     program: `/app/cmd/${name}/${name}`,
     user: 1000,
     ports: [port],
+    shippedFlags: /^((cluster-resource|leader-election)-namespace|secure-port)$/,
     idle: [1, 24],
     ...(name === 'controller' ? { component: 'cert-manager' } : {}),
     log: ({ at }) => [

@@ -5,7 +5,9 @@ import { releaseTags } from './image.ts';
 import { defineServerImage } from './server.ts';
 import { formatKlogPrefix } from './timestamps.ts';
 
-const common = { stopsIn: 100, startsIn: 300 } as const;
+const shippedFlags =
+  /^(capacity|csi-address|drivername|endpoint|nodeid|feature-gates|health-port|http-endpoint|kubelet-registration-path|node-deployment|(immediate|strict)-topology)$/;
+const common = { stopsIn: 100, startsIn: 300, shippedFlags } as const;
 const imagePrefix = 'registry.k8s.io/sig-storage';
 
 /** Parses the port from a flag such as `--http-endpoint=:9809`. */

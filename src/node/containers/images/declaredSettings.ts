@@ -9,7 +9,7 @@ import type { DeclaredFlags } from '#lib/settings/index.ts';
 import { listSettingNotices } from '#lib/settings/notices.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
-import { parseArgvFlags } from '#linux/host/index.ts';
+import { formatSettingNotice, parseArgvFlags } from '#linux/host/index.ts';
 import type { ContainerProgram, ContainerStartContext, ProgramLogLine } from '../program.ts';
 import { createFailingProgram, createPrintingProgram } from '../serving.ts';
 import addonFlags from './addonFlags.json' with { type: 'json' };
@@ -92,3 +92,13 @@ export const defineAddonProgram =
       listSettingNotices(name, { flags, config: readConfig?.(start, flags), address: start.ip }),
     );
   };
+
+/** For an add-on whose settings are not declared. The real program would apply another flag, or exit. */
+export const reportOtherFlags =
+  (name: string, shipped: RegExp, run: ProgramFactory): ProgramFactory =>
+  (start) =>
+    withNotices(run(start), start.at + 50, () =>
+      [...parseArgvFlags(start.argv.slice(1)).keys()]
+        .filter((flag) => flag !== 'v' && !shipped.test(flag))
+        .map((flag) => formatSettingNotice(name, `--${flag}`)),
+    );

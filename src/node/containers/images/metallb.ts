@@ -13,7 +13,12 @@ const line = ({ at }: ContainerStartContext, more: object): { text: string; stre
 const startupLine = (start: ContainerStartContext, caller: string, msg: string) =>
   line(start, { branch: 'HEAD', caller, commit: 'v0.15.3', goversion: 'gc / go1.24.4 / amd64', level: 'info', msg });
 
-const common = { system: 'scratch', stopsIn: 100, startsIn: 200 } as const;
+const common = {
+  system: 'scratch',
+  stopsIn: 100,
+  startsIn: 200,
+  shippedFlags: /^(port|log-level|tls-min-version)$/,
+} as const;
 
 export const metallbController = defineServerImage({
   ...common,

@@ -262,6 +262,7 @@ export const calicoWhiskerBackend = defineCalicoComponent('whisker-backend', '/u
 export const tigeraOperator = defineServerImage({
   repositories: { 'quay.io/tigera/operator': { tags: releaseTags, megabytes: 22 } },
   program: 'operator',
+  shippedFlags: /^manage-crds$/,
   component: 'tigera-operator',
   idle: [5, 60],
   log: ({ at, image }) => [

@@ -2,6 +2,7 @@
 import { textBefore } from '#lib/strings.ts';
 import type { ContainerProgram, ContainerRequest, ContainerResponse, ContainerStartContext } from '../program.ts';
 import { createServingProgram } from '../serving.ts';
+import { reportOtherFlags } from './declaredSettings.ts';
 import type { Image, ProgramFactory } from './image.ts';
 
 /** An incoming request and its context. Requests from probes have no headers. */
@@ -30,6 +31,8 @@ export interface ServerImageSpec extends Omit<Image, 'programs' | 'system'> {
   processes?: ContainerProgram['processes'];
   /** The cluster add-on component that this server implements. */
   component?: string;
+  /** The flags in an add-on's shipped manifests. Any other gets a notice, because the real flags are not recorded. */
+  shippedFlags?: RegExp;
   counts?: true;
   /** The data files that the server creates at its first start. Their contents are not simulated. */
   creates?(start: ContainerStartContext): readonly string[];
@@ -81,7 +84,9 @@ export const createServerProgram =
     });
 
 export const defineServerImage = (spec: ServerImageSpec): Image => {
-  const run = createServerProgram(spec);
+  const serve = createServerProgram(spec);
+  const name = spec.program.slice(spec.program.lastIndexOf('/') + 1);
+  const run = spec.shippedFlags ? reportOtherFlags(name, spec.shippedFlags, serve) : serve;
   // The image gets only the fields that do not describe the program.
   const {
     program,
@@ -95,6 +100,7 @@ export const defineServerImage = (spec: ServerImageSpec): Image => {
     log,
     processes,
     component,
+    shippedFlags,
     counts,
     creates,
     answer,
@@ -104,7 +110,7 @@ export const defineServerImage = (spec: ServerImageSpec): Image => {
     system: 'scratch',
     entrypoint: [program],
     ...image,
-    programs: { ...programs, [program]: run, [program.slice(program.lastIndexOf('/') + 1)]: run },
+    programs: { ...programs, [program]: run, [name]: run },
   };
 };
 

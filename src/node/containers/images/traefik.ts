@@ -3,6 +3,7 @@ import { parseTraefikFlags } from '#lib/formats/traefikFlags.ts';
 import type { TraefikState } from '#lib/wire/proxy.ts';
 import type { ContainerResponse } from '../program.ts';
 import { createServingProgram, headerOf } from '../serving.ts';
+import { reportOtherFlags } from './declaredSettings.ts';
 import type { Image, ProgramFactory } from './image.ts';
 import { createProxyHandlers, type ProxyBehavior } from './proxy/index.ts';
 import { formatAccessLogTime } from './timestamps.ts';
@@ -59,11 +60,14 @@ const run: ProgramFactory = (start) => {
   return { ...program, asksNetwork: true };
 };
 
+const shippedFlags =
+  /^(accesslog|ping|log\.level|entrypoints\..*\.(address|http\.tls)|providers\.kubernetes(crd|ingress).*)$/i;
+
 export const traefik: Image = {
   repositories: { traefik: { tags: /^(latest|v?[1-4](\.\d+){0,2})$/, distributions: ['alpine'], megabytes: 49 } },
   system: 'alpine',
   entrypoint: ['/entrypoint.sh'],
   command: ['traefik'],
-  programs: { traefik: run },
+  programs: { traefik: reportOtherFlags('traefik', shippedFlags, run) },
   idle: [2, 30],
 };

@@ -5,7 +5,7 @@ import { compileGlob } from '../../patterns.ts';
 import { type CompiledRegex, compilePerlRegex, compilePosixRegex, isPatternError } from '../../regexp/index.ts';
 import type { ShellProgram } from '../../tasks.ts';
 import { printToolError, type ToolOptions } from '../options.ts';
-import { defineTool } from '../tool.ts';
+import { defineTool, openFile } from '../tool.ts';
 import { GrepFileSearcher, type GrepSearch } from './search.ts';
 
 /** Escapes a fixed string for use as a basic regular expression. */
@@ -56,7 +56,7 @@ function* walkFiles(call: CommandCall, options: ToolOptions, word: string, depth
 function* searchFile(search: GrepSearch, name: string): ShellProgram<'matched' | 'unmatched' | 'skipped' | 'failed'> {
   const { call, options } = search;
   try {
-    return (yield* new GrepFileSearcher(search, name).run(call.shell.open(name))) ? 'matched' : 'unmatched';
+    return (yield* new GrepFileSearcher(search, name).run(openFile(call, name))) ? 'matched' : 'unmatched';
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     if (error.code === 'EISDIR' && options.value('d') === 'skip') return 'skipped';
