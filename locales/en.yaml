@@ -594,6 +594,7 @@ work:
   below: '{count} more below'
   closeBusy: Close this terminal and stop the running command?
   exited: 'The last shell exited, so this is a new one. {backKey} goes back.'
+  changedSinceQuestion: Nothing was changed, because another window has opened or closed work.
   replaced: The cluster was replaced in another window, so this terminal was closed.
   sandbox: >-
     Use this cluster to experiment. Your changes are saved and are not graded. Run `ssh node01` to connect to a node. To

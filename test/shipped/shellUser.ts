@@ -1,4 +1,5 @@
 // A user of the built program in a pseudo-terminal, with a temporary home and only harmless programs on the PATH.
+
 import { spawnSync } from 'node:child_process';
 import {
   closeSync,
@@ -16,6 +17,7 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { waitUntil } from '../until.ts';
 
 const require = createRequire(import.meta.url);
 const { Terminal } = require('@xterm/headless') as typeof import('@xterm/headless');
@@ -178,6 +180,12 @@ export class ShellUser {
     const { alternate } = this.screen.buffer;
     const showsText = (_: unknown, y: number): boolean => !!alternate.getLine(y)?.translateToString().includes(text);
     return this.waitUntil(() => Array.from({ length: alternate.length }).some(showsText));
+  }
+
+  /** Pastes lines that end the shell, and waits for text, which can arrive after the exit. */
+  async leaveWithPaste(lines: string, text: string): Promise<void> {
+    this.child?.write(`\x1b[200~${lines}\x1b[201~\r`);
+    await waitUntil(() => this.hasExited && this.linesFrom(0).join('\n').includes(text));
   }
 
   /** Presses Ctrl-C, and returns the output up to the next prompt. */

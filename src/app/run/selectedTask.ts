@@ -1,11 +1,11 @@
 // Connects to the exam task that `cka-lab exam task` has selected, once a command on the user's computer needs its cluster.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { confirmLoss } from '../cluster/confirmLoss.ts';
 import type { LabLease } from '../cluster/index.ts';
 import { formatConnectQuestion } from '../cluster/runningCommands.ts';
 import { packageDirectory } from '../content/packageFolder.ts';
 import { DatabaseFile } from '../store/databaseFile.ts';
-import { confirmLoss } from '../system/confirm.ts';
 
 /** Matches what completion and prompt themes run without the user's request. */
 const incidentalCommand = /^(?:__complete|completion |config (?:view|current-context)\b)/;

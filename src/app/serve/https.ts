@@ -6,6 +6,7 @@ import type { Duplex } from 'node:stream';
 import { servingCertAndKey } from '#cluster/certificates.ts';
 import type { Cluster } from '#cluster/index.ts';
 import { isClientAdmitted } from '../system/clientAccount.ts';
+import { warn } from '../system/report.ts';
 import { hardenServer } from './harden.ts';
 import { handleHttpRequest } from './http/handler.ts';
 import { extractRequestCredential } from './identity.ts';
@@ -39,6 +40,7 @@ class HttpsListener {
   private readonly sockets = new Set<Socket>();
   private opening: Promise<void> | undefined;
   private isClosed = false;
+  private hasRefused = false;
 
   constructor(
     holder: ClusterLeaseHolder,
@@ -88,7 +90,7 @@ class HttpsListener {
       server.on('request', (incoming, response) => void handleHttpRequest(serverContext, incoming, response));
       server.on('upgrade', (incoming, socket: Duplex, head) => handleUpgrade(serverContext, incoming, socket, head));
       server.on('connection', (socket: Socket) =>
-        isClientAdmitted(socket) ? this.remember(socket) : socket.destroy(),
+        isClientAdmitted(socket) ? this.remember(socket) : this.refuse(socket),
       );
       server.once('error', reject);
       server.listen(this.port, loopback, () => {
@@ -104,6 +106,14 @@ class HttpsListener {
       this.opening = undefined;
     });
     return this.opening;
+  }
+
+  /** The client sees only a reset connection, and retries. */
+  private refuse(socket: Socket): void {
+    socket.destroy();
+    if (!this.hasRefused)
+      warn('refused a connection from another account. Run the client and `cka-lab serve` as the same user.');
+    this.hasRefused = true;
   }
 
   private remember(socket: Socket): void {

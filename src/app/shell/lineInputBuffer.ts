@@ -2,11 +2,14 @@
 
 export class LineInputBuffer {
   private text = '';
+  /** What was typed after Ctrl-D. It belongs to the prompt, even if the command is still reading the earlier lines. */
+  private afterEnd = '';
   private ended = false;
   private waiting: (() => void) | undefined;
 
   add(text: string): void {
-    this.text += text;
+    if (this.ended) this.afterEnd += text;
+    else this.text += text;
     this.waiting?.();
   }
 
@@ -18,10 +21,11 @@ export class LineInputBuffer {
   /** Discards the buffered input. */
   forget(): void {
     this.text = '';
+    this.afterEnd = '';
   }
 
   takeUnread(): string {
-    return this.text;
+    return this.text + this.afterEnd;
   }
 
   /** Resolves to the next line, or to undefined at end of input or when the signal aborts. */

@@ -55,9 +55,7 @@ function accept(answer: string | undefined): boolean {
   return isYes(answer);
 }
 
-/** Confirms the loss of work in the simulation. A script proceeds without a question. */
-export const confirmLoss = (question: string): boolean =>
-  assumesYes || !isTypedCommand() || accept(ask(formatPrompt(question)));
+export const askYesOrNo = (question: string): boolean => accept(ask(formatPrompt(question)));
 
 /** Confirms a change to a real file or cluster. If the question cannot be asked, it throws `refusal`. */
 export function confirmRealChange(question: string, refusal: Error): boolean {

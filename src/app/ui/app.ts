@@ -359,7 +359,10 @@ export class AppController implements App {
   }
 
   confirmDiscard(text: string, yes: () => void, labels?: QuestionLabels): void {
-    this.confirm(text, yes, { ...labels, defaultsToNo: true });
+    const named = this.session.identifyWork();
+    const discard = (): void =>
+      this.session.identifyWork() === named ? yes() : this.showMessage(this.translate('work.changedSinceQuestion'));
+    this.confirm(text, discard, { ...labels, defaultsToNo: true });
   }
 
   showMessage(message: string): void {

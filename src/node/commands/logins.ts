@@ -41,9 +41,11 @@ function* runInNewShell(
   cwd: string,
   environment = buildLoginEnvironment(machine),
   isLogin = false,
+  atPrompt = false,
 ): ShellProgram<number> {
   const options = [text === undefined ? 's' : 'c'];
   const child = new ShellInterpreter({ machine, environment, cwd, options }, undefined, call.shell.tasks);
+  child.atPrompt = atPrompt;
   const io = { input: call.input, out: call.out, err: call.err, more: new Map() };
   if (text !== undefined) return yield* child.guarded(isLogin ? `${startupScript(machine, true)}\n${text}` : text, io);
   if (isLogin) yield* child.guarded(startupScript(machine, true), io);
@@ -309,6 +311,8 @@ function* runSudo(call: CommandCall, logins: TerminalLogins): ShellProgram<numbe
     cwd,
     environment,
     isLogin,
+    // The real sudo runs the command without a shell, so it still counts as typed.
+    shell.atPrompt,
   );
 }
 

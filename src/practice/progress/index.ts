@@ -51,3 +51,4 @@ export {
   tutorialStateOf,
   viewedPageOf,
 } from './stepPosition.ts';
+export { identifyWork } from './workId.ts';

@@ -2,7 +2,7 @@
 
 import type { Translations } from '../i18n/index.ts';
 import { type Lab, type LabScore, labAtPage, type SetupReport } from '../labs/index.ts';
-import { createEmptyProgress, ensureLabRecord, isUnseenExam, type Opened } from '../progress/index.ts';
+import { createEmptyProgress, ensureLabRecord, identifyWork, isUnseenExam, type Opened } from '../progress/index.ts';
 import { dueLabs, finalCheckItem } from '../progress/study/index.ts';
 import type { TerminalState } from '../terminal/index.ts';
 import { withClusterFlags } from '../walkthrough/realCluster.ts';
@@ -142,6 +142,11 @@ export class Session {
     const lost = this.reviews.repairs.findLostToday(id);
     enterLab(this.store, requireLabById(this.store, id), undefined, lost && toRepairedTask(lost));
     return this.opened();
+  }
+
+  /** Compare it before and after a question, because another window may replace the work meanwhile. */
+  identifyWork(): string {
+    return identifyWork(this.store.readProgress(), this.store.readExam());
   }
 
   /** Throws if the ID is unknown, or an exam reserves it. */

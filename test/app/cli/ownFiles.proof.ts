@@ -43,7 +43,7 @@ describe.runIf(process.platform !== 'win32')('the files of the user', () => {
     const missing = (path: string) => `error: the path "${path}" does not exist\n`;
 
     expect(await user.open(['shell'])).toBe(
-      'This is a simulated computer, with its own files. `cka-lab scp FILE base:` copies one of yours here, and `exit` leaves.\n',
+      'This is a simulated computer, without your own files, aliases and programs: for those, use `cka-lab shell --native`.\n`cka-lab scp FILE base:` copies a file here, and `exit` leaves.\n',
     );
     expect(await user.type("k apply -f 'my map.yaml' > log 2>&1")).toBe(advice('my map.yaml', "'my map.yaml' base:"));
     expect(await user.type('cat log')).toBe(missing('my map.yaml'));

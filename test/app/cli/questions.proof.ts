@@ -120,3 +120,39 @@ Your earlier files: ${quoteShellArgument(`${directory}.previous`)}
   );
   expect([readdirSync(base), readFileSync(join(`${directory}.previous`, 'base'), 'utf8')]).toEqual([given, 'mine']);
 });
+
+/** Starts a lab and changes something in it. */
+async function workInLab(): Promise<Computer> {
+  const computer = new Computer();
+  await computer.run('start', 'st-default-class');
+  await computer.run('kubectl', 'create', 'namespace', 'plover');
+  return computer;
+}
+
+it.each([['stop'], ['reset'], ['start', 'gen-rbac-1-2'], ['exam', 'start', 'a']])(
+  '%s does not discard a lab that another window opened during its question',
+  async (...args) => {
+    const computer = await workInLab();
+    const answerLate = (): string => {
+      computer.session.start('gen-rbac-1-1');
+      return 'y';
+    };
+    const { status, output } = await computer.runAndAnswer(answerLate, ...args);
+
+    expect([status, output.split('\n').at(-1), computer.session.current()?.lab.id]).toEqual([
+      1,
+      'Error: another window has opened or closed work since this question, so nothing was changed',
+      'gen-rbac-1-1',
+    ]);
+  },
+);
+
+it.each([
+  ['start', 'typo'],
+  ['exam', 'start', 'typo'],
+  ['exam', 'start', 'random', '--domain', 'typo'],
+  ['review', '--retry', '99'],
+])('%s rejects its arguments without a question', async (...args) => {
+  const computer = await workInLab();
+  expect(await computer.runAndAnswer('y', ...args)).toEqual({ ...(await computer.run(...args)), status: 1 });
+});

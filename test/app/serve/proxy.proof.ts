@@ -1,4 +1,5 @@
 // Tests kubectl proxy and port-forward in the app's terminal: they listen, respond, and exit on Ctrl-C.
+
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { get } from 'node:http';
@@ -10,6 +11,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { type LabLease, openLab } from '#app/cluster/index.ts';
 import { withLease } from '#app/cluster/lease.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
+import { deferWarnings } from '#app/system/report.ts';
 import { writeFile } from '#linux/host/index.ts';
 import { newTerminal } from '#practice/session/index.ts';
 import { waitUntil } from '../../until.ts';
@@ -159,7 +161,13 @@ describe.runIf(process.platform === 'linux' && process.getuid?.() === 0)('anothe
     const connectAs = async (uid: number, seconds: string): Promise<string> =>
       (await promisify(execFile)('bash', ['-c', script, seconds], { uid, cwd: '/' })).stdout;
 
-    expect([await connectAs(nobody, '10'), await connectAs(0, '0.2')]).toEqual(['closed\n', 'open\n']);
+    const takeWarnings = deferWarnings();
+    const results = [await connectAs(nobody, '10'), await connectAs(nobody, '10'), await connectAs(0, '0.2')];
+
+    expect([...results, ...takeWarnings()]).toEqual([
+      ...['closed\n', 'closed\n', 'open\n'],
+      'refused a connection from another account. Run the client and `cka-lab serve` as the same user.',
+    ]);
   });
 
   it('is refused by port-forward', async () => {

@@ -164,6 +164,15 @@ it('cycles names from the task into the prompt and the clipboard', async () => {
   expect(copied()).toBe('nginx:1.29');
 });
 
+it('does not discard a lab that another window has opened since the question', async () => {
+  const { frame, type, app } = openTestApp(80, 24);
+  await type('2', keys.down, '\r', keys.menu, 'r');
+  app.session.identifyWork = () => 'another lab';
+  await type('y');
+
+  expect(frame().split('\n').at(-1)).toBe(' Nothing was changed, because another window has opened or closed work.');
+});
+
 it('closes the task and its terminal when another window replaces the cluster', async () => {
   const { frame, type, deps } = openTestApp(80, 24);
   await type('2', keys.down, '\r');

@@ -117,6 +117,7 @@ function fakeSession(now: () => number): Session {
     },
     taskShown: () => {},
     hasUnsavedWork: () => open?.solved === false && open.kind !== 'afterTest',
+    identifyWork: () => open?.lab.id ?? '',
     countReservedLabs: () => 0,
     terminal: () => undefined,
     check: (): LabScore => ({

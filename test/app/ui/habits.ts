@@ -48,6 +48,11 @@ const rows: readonly (readonly [name: string, steps: Habit['steps'], screen: str
   ['a here-document', ['cat <<E\ra\rE\r'], '$ cat <<E\n> a\n> E\na\n$'],
   ['a paste of two lines', [paste('echo a\necho b'), '\r'], '$ echo a\necho b\na\nb\n$'],
   ['Ctrl-D ends the input', [`wc -l\ra\r${ctrl('d')}`], '$ wc -l\na\n1\n$'],
+  [
+    'a command that is typed ahead of Ctrl-D taking effect',
+    [`sleep 0.3; cat > ahead\ra\r${ctrl('d')}wc -l ahead\r`],
+    '$ sleep 0.3; cat > ahead\na\nwc -l ahead\n$ wc -l ahead\n1 ahead\n$',
+  ],
   ['output without a newline', ['printf a\r'], '$ printf a\na$'],
   ['Ctrl-C in a command', ['echo a; sleep 999\r', /\na$/, ctrl('c')], '$ echo a; sleep 999\na\n^C\n$'],
   ['Ctrl-C in watch', ['watch pwd\r', /Every/, ctrl('c')], '$ watch pwd\n$'],

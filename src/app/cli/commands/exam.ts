@@ -13,13 +13,13 @@ import {
   type TaskReport,
   type WorkedSolution,
 } from '#practice/session/index.ts';
+import { confirmLoss } from '../../cluster/confirmLoss.ts';
 import { formatConnectQuestion, formatStopQuestion } from '../../cluster/runningCommands.ts';
 import { isServerRunning } from '../../cluster/runningServers.ts';
 import { readExams } from '../../content/labs.ts';
 import { openUserLab } from '../../run/kubectl.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
-import { confirmLoss } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { nameMenuKey } from '../../system/keyNames.ts';
 import { writeOut } from '../../system/stdio.ts';
@@ -157,7 +157,7 @@ function addStart(command: Command): void {
       const session = openSession();
       const { exam } = session;
       const before = session.current();
-      if (!confirmDiscard(session)) return;
+      if (!confirmDiscard(session, () => exam.validateStart(id, options))) return;
 
       exam.start(id, options);
       writeOut(describeReplacedLab(session, before));

@@ -34,7 +34,7 @@ function gradeWithProgress(session: Session, id: number): AttemptReview {
 }
 
 function retry(session: Session, id: number, command: number): void {
-  if (!confirmDiscard(session)) return;
+  if (!confirmDiscard(session, () => session.reviews.validateRetry(id, command))) return;
   session.reviews.retry(id, command);
   writeOut(formatLabTask(session.opened(), detectOutputStyle()));
   const effect =

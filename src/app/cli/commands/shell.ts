@@ -8,7 +8,7 @@ import { runSimulatedShell } from '../simulatedShell.ts';
 import type { AddCommand } from './types.ts';
 
 const greeting =
-  'This is a simulated computer, with its own files. `cka-lab scp FILE base:` copies one of yours here, and `exit` leaves.\n';
+  'This is a simulated computer, without your own files, aliases and programs: for those, use `cka-lab shell --native`.\n`cka-lab scp FILE base:` copies a file here, and `exit` leaves.\n';
 
 function runShell(isNative: boolean): Promise<number> {
   closeOrphanedCluster();

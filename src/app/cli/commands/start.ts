@@ -143,7 +143,7 @@ function startOnSimulatedCluster(id: string | undefined): boolean {
       `The ${nameOpenLab(before)} ${before.lab.id} is in progress. Run \`cka-lab task\` to show its task, or \`cka-lab start next\` to ${rulesOf(before).isGraded ? 'have it graded' : 'discard your work'} and start the recommended lab.`,
     );
 
-  if (!confirmDiscard(session)) return false;
+  if (!confirmDiscard(session, () => isLabId(id) && session.requireLab(id))) return false;
   const { repairs } = session.reviews;
   const next = isLabId(id) ? undefined : openDiagnosedSession().progress.next();
   const { lab, why } = next ?? { lab: { id: id ?? '' }, why: undefined };

@@ -2,8 +2,8 @@
 import { joinLines } from '#lib/strings.ts';
 import type { TestChoice } from '#practice/progress/study/index.ts';
 import { isGeneratedLabId, type OpenLab, rulesOf } from '#practice/session/index.ts';
+import { confirmLoss } from '../../cluster/confirmLoss.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
-import { confirmLoss } from '../../system/confirm.ts';
 import { formatUserMessage } from '../../system/invocation.ts';
 import { writeError, writeOut } from '../../system/stdio.ts';
 import { finalCheckJson, formatFinalCheck } from '../text/finalCheckText.ts';

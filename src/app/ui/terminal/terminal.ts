@@ -358,6 +358,8 @@ export class Terminal {
     if (begun.text !== '') this.promptReader.line = startNewLine(this.promptReader.line, begun.text, begun.cursor);
     this.typeahead.push(...lines.map((text) => ({ text, isShown: false })));
     this.options.onCommand?.(command, keys, this.output);
+    if (this.options.shell.hasExited && this.typeahead.splice(0).some(({ text }) => text.trim() !== ''))
+      this.print('cka-lab: the remaining lines were not run, because the shell has exited.\n');
     this.next();
     this.checkExited();
   }

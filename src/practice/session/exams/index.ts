@@ -73,6 +73,11 @@ export class ExamRunner {
     return this.running();
   }
 
+  /** Throws if `start` would reject these arguments, and changes nothing. */
+  validateStart(id: string, options: ExamOptions): void {
+    createRunningExam(this.store, id, options);
+  }
+
   private refuseWhenRunning(): void {
     if (this.isRunning)
       throw new SessionError(

@@ -142,7 +142,10 @@ export class Computer {
   }
 
   /** With an `answer`, the user has typed the command, and gives it to every question. */
-  async runAndAnswer(answer: string | undefined, ...args: string[]): Promise<{ status: number; output: string }> {
+  async runAndAnswer(
+    answer: string | (() => string) | undefined,
+    ...args: string[]
+  ): Promise<{ status: number; output: string }> {
     let output = '';
     const write = (text: string): void => {
       output += text;
@@ -155,8 +158,9 @@ export class Computer {
       columns: 80,
       ...(answer !== undefined && {
         ask(prompt: string) {
-          write(`${prompt}${answer}\n`);
-          return answer;
+          const text = typeof answer === 'string' ? answer : answer();
+          write(`${prompt}${text}\n`);
+          return text;
         },
       }),
     });
