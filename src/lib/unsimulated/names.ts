@@ -17,7 +17,7 @@ export const hostPrograms: readonly (readonly [names: readonly string[], alterna
   [words('kubectx kubens'), 'Use "kubectl config use-context" or "kubectl config set-context --current --namespace".'],
   [
     words('k9s stern kubetail kubecolor oc'),
-    'Use kubectl, or run "cka-lab serve" to connect the real program on your computer.',
+    'Use kubectl. To connect the real program on your computer, run "cka-lab serve".',
   ],
   [words('argocd calicoctl cilium cmctl flux hubble istioctl kyverno linkerd velero'), 'Use kubectl or helm.'],
   [words('mkcert'), 'Use openssl.'],

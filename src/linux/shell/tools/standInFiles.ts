@@ -18,7 +18,7 @@ export function reportStandInFile(call: CommandCall, name: string, text: string)
 
   reported.add(call);
   const alternative = isDatabase
-    ? 'The real file has every stored value, including Secrets. Use "etcdctl get".'
+    ? 'The real file has every stored value, including Secrets. Read them with etcdctl.'
     : 'Only its size is.';
   call.err.push(formatLimitNotice(`the content of ${name}`, alternative));
 }
