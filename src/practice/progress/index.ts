@@ -54,3 +54,4 @@ export {
   tutorialStateOf,
   viewedPageOf,
 } from './stepPosition.ts';
+export { identifyWork } from './workId.ts';
