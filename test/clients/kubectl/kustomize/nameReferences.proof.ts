@@ -7,6 +7,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
 import { nameReferences } from '#clients/kubectl/kustomize/nameReferences.ts';
 import { Cluster } from '#cluster/index.ts';
+import type { Json } from '#lib/json.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { settledClusterState } from '../../../initialClusters.ts';
 import { findRealProgram } from '../../../realPrograms.ts';
@@ -26,7 +27,7 @@ const groups = {
   'storage.k8s.io': 'StorageClass',
 };
 
-function createObject(kind: string, name: string, fields = {}) {
+function createObject(kind: string, name: string, fields: Json = {}) {
   const [group] = Object.entries(groups).find(([, kinds]) => kinds.split(' ').includes(kind)) ?? [];
   return { apiVersion: group ? `${group}/v1` : 'v1', kind, ...fields, metadata: { ...fields.metadata, name } };
 }
