@@ -107,6 +107,7 @@ observed:
   sameSince: It has failed since {step}.
   finding: 'Expected: {expected}. Found: {found}.'
   permanent: This cannot be undone.
+  standing: These changes of yours are still in place, and the task can be solved without them.
 step:
   command: your {line} at {time}
   save: your edit of {line} at {time}
@@ -176,6 +177,7 @@ repair:
   rescale: A rolling update is not enough here, so scale to zero and back.
   retry: Continue from the state before {step}. The task can be solved from there.
   reset: No repair was found for this state, so start the task again.
+  onlyUndoes: This only undoes what you changed, so checks may still fail.
   remaining:
     one: After this, one check still fails.
     other: After this, {count} checks still fail.

@@ -106,6 +106,7 @@ observed:
   sameSince: '{step} 이후로 실패하고 있습니다.'
   finding: '기댓값: {expected}. 실제 값: {found}.'
   permanent: 이 작업은 되돌릴 수 없습니다.
+  standing: 직접 변경한 다음 내용이 아직 남아 있으며, 이 변경 없이도 문제를 해결할 수 있습니다.
 step:
   command: '{time}에 실행한 {line} 명령'
   save: '{time}에 한 {line} 편집'
@@ -173,6 +174,7 @@ repair:
   rescale: 롤링 업데이트만으로는 부족하므로, 0으로 줄였다가 다시 늘리세요.
   retry: '{step} 이전의 상태에서 계속하세요. 그 상태에서는 문제를 해결할 수 있습니다.'
   reset: 이 상태를 수정할 방법을 찾지 못했으므로 문제를 다시 시작하세요.
+  onlyUndoes: 직접 변경한 내용만 되돌리므로, 검사는 여전히 실패할 수 있습니다.
   remaining: 이렇게 한 뒤에도 검사 {count}개는 실패합니다.
 check:
   cause: '{step}이 실패했습니다. {cause}'

@@ -7,8 +7,8 @@ import type { CommandEffects, WriteRequest } from '#lib/effects.ts';
 import { groupBy } from '#lib/groupBy.ts';
 import type { CheckResult } from '../labs/index.ts';
 import { type Difference, isPart } from './compare/difference.ts';
-import { formatObjectId, objectsOf, summarizeRelease } from './compare/objects.ts';
-import { valueAt } from './compare/values.ts';
+import { formatObjectId, objectsOf, parseObjectId, summarizeRelease } from './compare/objects.ts';
+import { subtract, valueAt } from './compare/values.ts';
 import { findBackup, findFile, isAnswerFile, isEditable, parseDocuments } from './files.ts';
 import { hidesFault } from './hidden.ts';
 import { editText } from './trial.ts';
@@ -74,3 +74,21 @@ function countDisplacedClaims(state: ClusterState): number {
 /** A second PVC gets a bound volume only by winning a race with the controller, and the first is then Lost. */
 export const displacesClaim = (before: ClusterState, after: ClusterState): boolean =>
   countDisplacedClaims(after) > countDisplacedClaims(before);
+
+const storageKinds = ['PersistentVolumeClaim', 'PersistentVolume', 'Namespace'];
+
+/** Whether an edit creates or deletes something that holds data, or decides whether a volume outlives its PVC. */
+export function risksData(edit: Difference): boolean {
+  if (edit.type === 'file') return Boolean(edit.mine?.size ?? edit.reference?.size);
+  if (edit.type === 'field') return edit.path.includes('persistentVolumeReclaimPolicy');
+  return edit.type === 'bootstrap' || (edit.type === 'object' && storageKinds.includes(parseObjectId(edit.subject).kind));
+}
+
+const listStorage = (state: ClusterState): unknown[] =>
+  storageKinds
+    .flatMap((kind) => listStoredObjects(state, kind))
+    .flatMap(({ metadata }) => (metadata.deletionTimestamp ? [] : [metadata.uid]));
+
+/** Whether a PVC, a PersistentVolume or a Namespace has been deleted or recreated. */
+export const losesStorage = (before: ClusterState, after: ClusterState): boolean =>
+  subtract(listStorage(before), listStorage(after)).length > 0;

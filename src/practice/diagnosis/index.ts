@@ -143,11 +143,14 @@ function createBlameContext(
   return { task, work, comparison, attempts: new Attempts(task, work, solution) };
 }
 
-/** A mistake or a blamed command without a repair ends with the offer to go back. A lab with steps has no record to go back in. */
+/**
+ * A mistake or a blamed command without a repair ends with the offer to go back. A lab with steps has no record to go
+ * back in, and the diagnosis of an incident proves no loss.
+ */
 function typeRepairOrRetry(task: DiagnosedTask, work: Work, statement: Statement, solution?: ScriptRun): RepairStep[] {
   const { kind, isPermanent, step, typeRepair } = statement;
   const typed = typeRepair?.();
-  if (typed || task.lab.steps || !(isPermanent || step || kind === 'mistake')) return listRepairSteps(typed);
+  if (typed || task.lab.steps || task.lab.incident || !(isPermanent || step || kind === 'mistake')) return listRepairSteps(typed);
 
   return listRepairSteps(adviseRetry(task, work, step, solution));
 }
@@ -217,6 +220,7 @@ export function diagnose(
       evidence,
       ...(statement.unexplained && { unexplained: statement.unexplained }),
       key: String(fnv32(key)),
+      ...(statement.isTraced && { isTraced: true }),
       ...(statement.lacksOnlyAnswers && { lacksOnlyAnswers: true }),
       ...(statement.slip && { slip: statement.slip }),
       ...(statement.gain && { gain: statement.gain }),

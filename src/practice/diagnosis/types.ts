@@ -104,6 +104,8 @@ export interface Diagnosis {
   checks: readonly string[];
   /** The place is the fault that the task hides, so only the last hint and reports may show it. */
   isHidden: boolean;
+  /** No trial has proved the mistake, but the chain of `why` ends at it. */
+  isTraced?: true;
   /** All that remains is to write answer files, which do not exist yet. */
   lacksOnlyAnswers?: boolean | undefined;
   where: Phrase;
@@ -135,6 +137,9 @@ export interface Diagnosis {
   /** The points that correcting only the slips gains. It needs a solution to compare with. */
   slipGain?: number | undefined;
 }
+
+/** The user's changes that an incident does not need. They are not proved to be mistakes, so only a hint lists them. */
+export type StandingChanges = Pick<Diagnosis, 'key' | 'what' | 'repair'>;
 
 export interface DiagnosisResult {
   /** Undefined if the work has not started, if the budget ran out, or if an incident has no harmful change. */

@@ -1,14 +1,15 @@
 // Tests every claim of a diagnosis on a copy of the cluster. The searches only propose. A sentence that calls something
-// wrong takes a `Necessary`, and a displayed repair is a `TypedRepair`, and only this file can create either.
+// wrong takes a `Necessary`, and a displayed repair is a `TypedRepair` or a `TypedUndoing`. Only this file can create them.
 import type { Cluster, ClusterState } from '#cluster/index.ts';
 import type { CommandEffects } from '#lib/effects.ts';
 import { deepEqual } from '#lib/json.ts';
 import { WorkBudget } from '#lib/sim/index.ts';
 import type { CheckSpec } from '../labs/checks/kind.ts';
 import { type CheckResult, isQuickCheck } from '../labs/index.ts';
-import { type Difference, isExtra, isRestart, isSameSubject, isSwap, type Restart } from './compare/difference.ts';
+import { type Difference, isExtra, isRestart, isSameSubject, isSwap, type Restart, signatureOf } from './compare/difference.ts';
+import { listUserChanges } from './compare/index.ts';
 import { subtract } from './compare/values.ts';
-import { addsFinding, corruptsFile, displacesClaim } from './damage.ts';
+import { addsFinding, corruptsFile, displacesClaim, losesStorage } from './damage.ts';
 import { forkCluster, openShell } from './scripts.ts';
 import { listImpliedRestarts } from './search/restarts.ts';
 import { applyEdits, countPoints, listFailures, type Trial } from './trial.ts';
@@ -47,6 +48,12 @@ export interface TypedRepair {
   readonly state: ClusterState;
   /** What each command did. */
   readonly effects: readonly CommandEffects[];
+}
+
+/** Every step has succeeded, some changes of the user's are gone, and no storage is. No check has been graded. */
+export interface TypedUndoing {
+  readonly [proof]: true;
+  readonly undoing: readonly RepairStep[];
 }
 
 export interface Gain {
@@ -299,6 +306,14 @@ export class Verifier {
     return after.length < before.length && after.every(({ expected }) => before.includes(expected));
   }
 
+  /** Whether a finding is gone after these edits, although its check may still fail. */
+  removesFinding(edits: readonly Difference[]): boolean {
+    const after = this.listFailed(this.run(edits).cluster, this.failed);
+    const remains = (id: string, expected: string): boolean =>
+      after.some((result) => result.id === id && result.findings.some((finding) => finding.expected === expected));
+    return this.results.some(({ id, findings }) => findings.some(({ expected }) => !remains(id, expected)));
+  }
+
   /** Returns the points that a part of a proven repair gains by itself. */
   measureGain(whole: ProvenRepair, edits = whole.edits, lines = whole.lines): number {
     const { cluster } = this.run(edits, lines);
@@ -344,6 +359,19 @@ export class Verifier {
     this.checkBudget();
     const check = this.findFailed(applyEdits(trial.cluster.state, undo).cluster, this.failed);
     return check && { [proof]: true, edit, check };
+  }
+
+  /** An undo needs no gain, because a fault can mask it. Fewer changes remain after each one, so hints cannot loop. */
+  proveUndoing(draft: Draft, changes: readonly Difference[]): TypedUndoing | undefined {
+    const terminal = new RepairTerminal(this.state, 2);
+    const undoing = terminal.typeDraft(draft);
+    if (!undoing?.length) return undefined;
+
+    const { cluster } = terminal;
+    cluster.advance(cluster.now + waits.long * 1000);
+    const standing = listUserChanges(this.task, cluster.state).map(signatureOf);
+    const isUndone = !changes.some((change) => standing.includes(signatureOf(change)));
+    return isUndone && !losesStorage(this.state, cluster.state) ? { [proof]: true, undoing } : undefined;
   }
 
   proveTyped(draft: Draft): TypedRepair | undefined {

@@ -20,11 +20,11 @@ import { listUserChanges } from '../compare/index.ts';
 import { listScalars, subtract } from '../compare/values.ts';
 import { directoryOf } from '../files.ts';
 import { phrase } from '../phrases.ts';
-import { typeRepair } from '../repair/index.ts';
+import { typeRepair, typeUndoing } from '../repair/index.ts';
 import { listSlipCorrections, tryCorrections } from '../search/corrections.ts';
-import { listTouchedFaults, type TouchedFault } from '../search/faults.ts';
+import { listTouchedFaults, selectNeedless, type TouchedFault } from '../search/faults.ts';
 import { findNamesake, listMoves } from '../search/moves.ts';
-import { listReaders } from '../search/restarts.ts';
+import { addReaders } from '../search/restarts.ts';
 import { findLesson } from '../text/lessons.ts';
 import { describeOrigin } from '../text/origins.ts';
 import { findEvidence } from '../text/patterns.ts';
@@ -52,11 +52,11 @@ const maxReverts = 4;
 type Sentences = readonly [Phrase, ...Phrase[]];
 
 /** Returns the edits that undo the user's changes. A lab with steps has no record, so every change counts. */
-const listChanges = ({ task, state }: Verifier, work: Work): Difference[] =>
+export const listChanges = ({ task, state }: Verifier, work: Work): Difference[] =>
   listUserChanges(task, state).filter((each) => work.steps.length === 0 || findWriter(work, each));
 
 /** Returns the changes of each command, the latest first. Scratch objects rarely do harm, so new objects come last. */
-function groupChanges(work: Work, changes: readonly Difference[]): Difference[][] {
+export function groupChanges(work: Work, changes: readonly Difference[]): Difference[][] {
   const groups = [...groupBy(changes, (each) => findWriter(work, each) ?? each.subject)];
   const rankOf = ([step, edits]: (typeof groups)[number]): number =>
     edits.every((edit) => edit.type === 'object' && edit.mine) || typeof step === 'string'
@@ -138,7 +138,9 @@ function explainProof(
       ...classifyChange(verifier, work, necessary),
       gain: verifier.measureGain(proof),
       ...explainChange(verifier, work, necessary.edit, describe(necessary)),
-      typeRepair: () => typeRepair(verifier, context, { groups: [proof.edits] }),
+      typeRepair: () =>
+        typeRepair(verifier, context, { groups: [proof.edits] }) ??
+        typeUndoing(verifier, work, selectNeedless(verifier.task, verifier.state, proof.edits)),
     }
   );
 }
@@ -156,11 +158,7 @@ function explainTouchedFault(
 ): Statement | undefined {
   const { task, state } = verifier;
   const { change, edits, script } = fault;
-  const readers = edits.flatMap((edit) => (isPart(edit) ? listReaders(state, edit) : []));
-  const unlisted = readers.filter(
-    (reader, i) => ![...edits, ...readers.slice(0, i)].some((each) => isSameSubject(each, reader)),
-  );
-  const proof = tryWithinBudget(() => verifier.proveGain([...edits, ...unlisted]));
+  const proof = tryWithinBudget(() => verifier.proveGain(addReaders(state, edits)));
   const first = proof?.necessary.find((each) => failsNow(verifier, each));
   if (!proof || !first) return undefined;
 
@@ -258,7 +256,9 @@ export function explainOwnChanges(
     completeRepair() ??
     undo(isReplacement ? [...moves, ...reverts] : [...reverts, ...moves]);
   if (proven || !changes.some(isPart) || (isQuick && !verifier.mayContinue())) return proven;
-  const { cause } = findFailureChain(verifier.state, verifier.task.lab, results) ?? {};
+
+  const { task, state } = verifier;
+  const { cause, isFromSurvey } = findFailureChain(state, task.lab, results) ?? {};
   const change = cause && changes.find((each) => endsAt(cause, each));
   if (!change) return undefined;
 
@@ -266,6 +266,14 @@ export function explainOwnChanges(
   const undone = undo([[change]]);
   if (undone) return undone;
 
+  // A change can make an object unhealthy, and still break no check.
+  if (isFromSurvey && !tryWithinBudget(() => verifier.removesFinding(addReaders(state, [change])))) return undefined;
+
   const verdict = phrase('verdict.traced', { state: describeState(verifier, change) });
-  return { ...explainChange(verifier, work, change, [verdict]), unstated: { edit: change, values: [] } };
+  return {
+    ...explainChange(verifier, work, change, [verdict]),
+    isTraced: true,
+    unstated: { edit: change, values: [] },
+    typeRepair: () => typeUndoing(verifier, work, selectNeedless(task, state, [change])),
+  };
 }

@@ -3,13 +3,13 @@ import type { Difference } from '../compare/difference.ts';
 import type { ProvenRetry } from '../repair/retry.ts';
 import type { ScriptStep } from '../scripts.ts';
 import type { Diagnosis, WorkStep } from '../types.ts';
-import type { TypedRepair } from '../verifier.ts';
+import type { TypedRepair, TypedUndoing } from '../verifier.ts';
 import type { UnstatedAnswer } from './gaps.ts';
 
 export interface Statement
   extends Pick<Diagnosis, 'kind' | 'key' | 'where' | 'what'>,
     Partial<
-      Pick<Diagnosis, 'isHidden' | 'lacksOnlyAnswers' | 'subjects' | 'others' | 'unexplained' | 'concept' | 'evidence'>
+      Pick<Diagnosis, 'isHidden' | 'isTraced' | 'lacksOnlyAnswers' | 'subjects' | 'others' | 'unexplained' | 'concept' | 'evidence'>
     > {
   /** The first command that `what` names. */
   step?: WorkStep | undefined;
@@ -26,5 +26,5 @@ export interface Statement
   /** Set if a command has failed, and the task states the answer. Slow. Returns undefined unless it is a near miss. */
   typeCorrection?: (() => TypedRepair | undefined) | undefined;
   /** Slow. Returns undefined if no steps pass their trial. */
-  typeRepair?(): TypedRepair | ProvenRetry | undefined;
+  typeRepair?(): TypedRepair | TypedUndoing | ProvenRetry | undefined;
 }

@@ -1,11 +1,13 @@
-// Chooses the steps that the last hint displays. Each has been typed on a copy and has gained a check, so hints cannot loop.
+// Chooses the steps that the last hint displays. Each has been typed on a copy, and has gained a check or undone a change.
 import { WorkBudget } from '#lib/sim/index.ts';
 import type { Difference } from '../compare/difference.ts';
-import { isOwnedByHelm, listKubectlEdits } from '../damage.ts';
+import { isOwnedByHelm, listKubectlEdits, risksData } from '../damage.ts';
 import { phrase } from '../phrases.ts';
 import type { ScriptStep } from '../scripts.ts';
-import type { RepairStep } from '../types.ts';
-import { type TypedRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
+import { addReaders } from '../search/restarts.ts';
+import { applyEdits } from '../trial.ts';
+import type { RepairStep, Work } from '../types.ts';
+import { type TypedRepair, type TypedUndoing, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { type DraftContext, draftStyles, RepairDraft } from './draft.ts';
 import { leadsToSolution, type ProvenRetry } from './retry.ts';
 
@@ -14,8 +16,10 @@ const maxTypingWork = 400_000;
 const maxPartialRepairs = 3;
 
 /** The only way from a proof to displayed steps. */
-export function listRepairSteps(repair: TypedRepair | ProvenRetry | undefined): RepairStep[] {
+export function listRepairSteps(repair: TypedRepair | TypedUndoing | ProvenRetry | undefined): RepairStep[] {
   if (!repair || 'step' in repair) return repair ? [repair.step] : [];
+  if ('undoing' in repair) return [...repair.undoing, { text: phrase('repair.onlyUndoes') }];
+
   const { steps, remaining } = repair;
   return [...steps, ...(remaining > 0 ? [{ text: phrase('repair.remaining', { count: remaining }) }] : [])];
 }
@@ -66,4 +70,18 @@ export function typeRepair(
         }
     return undefined;
   });
+}
+
+/** Nothing is graded, so it returns undefined for changes whose undoing could destroy data. */
+export function typeUndoing(verifier: Verifier, work: Work, changes: readonly Difference[]): TypedUndoing | undefined {
+  if (changes.length === 0 || changes.some(risksData)) return undefined;
+
+  const { task, state } = verifier;
+  const edits = addReaders(state, changes);
+  const context = { task, work, script: undefined, recreated: applyEdits(state, changes).recreated };
+  for (const style of draftStyles) {
+    const typed = verifier.proveUndoing(new RepairDraft(context, style).build(edits, []), changes);
+    if (typed) return typed;
+  }
+  return undefined;
 }

@@ -1,7 +1,7 @@
 // Proposes the rest of the repair of an incident's fault, once the user has written to a place that the fault changed.
 import type { ClusterState } from '#cluster/index.ts';
 import type { PlannedFault } from '../../labs/index.ts';
-import { type Difference, isModule, isRestart, isSameSubject, pathOf } from '../compare/difference.ts';
+import { type Difference, isModule, isRestart, isSameSubject, pathOf, signatureOf } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { baseNameOf } from '../files.ts';
 import { recordReference, type ScriptRun, splitScript } from '../scripts.ts';
@@ -65,4 +65,16 @@ export function listTouchedFaults(
     );
     return change && edits.length > 0 ? { change, edits, script } : [];
   });
+}
+
+/**
+ * Keeps the changes at places on which the start and the solution agree, so that no undo brings back a fault's own value.
+ * A deleted object or file is restored as the solution leaves it.
+ */
+export function selectNeedless(task: DiagnosedTask, state: ClusterState, changes: readonly Difference[]): Difference[] {
+  if (!task.lab.incident || changes.length === 0) return [];
+
+  const signatures = changes.map(signatureOf);
+  const solved = recordReference(task, task.lab.solution).state;
+  return listStateDifferences(task, state, solved).filter((each) => signatures.includes(signatureOf(each)));
 }

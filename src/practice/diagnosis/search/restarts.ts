@@ -3,7 +3,7 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { listStoredObjects } from '#cluster/storedObjects.ts';
 import { groupBy } from '#lib/groupBy.ts';
-import { type Difference, isPart, type Place, pathOf, type Restart, signatureOf } from '../compare/difference.ts';
+import { type Difference, isPart, isSameSubject, type Place, pathOf, type Restart, signatureOf } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { objectsOf, parseObjectId } from '../compare/objects.ts';
 import { listScalars, valueAt } from '../compare/values.ts';
@@ -65,6 +65,15 @@ export function listReaders(state: ClusterState, { host, subject }: Place): Rest
       ([id, { metadata, spec }]) => hasPods(id) && metadata.namespace === namespace && listScalars(spec).includes(name),
     )
     .map(([id]) => (isCached && id.startsWith('Deployment/') ? rescale(id) : restartPods(id)));
+}
+
+/** Adds one restart for each reader of an edited place, unless the edits already change that reader. */
+export function addReaders(state: ClusterState, edits: readonly Difference[]): Difference[] {
+  const readers = edits.flatMap((edit) => (isPart(edit) || edit.type === 'file' ? listReaders(state, edit) : []));
+  const unlisted = readers.filter(
+    (reader, i) => ![...edits, ...readers.slice(0, i)].some((each) => isSameSubject(each, reader)),
+  );
+  return [...edits, ...unlisted];
 }
 
 /** Returns one restart for each reader of what the user has changed, or of what a repair may change. */

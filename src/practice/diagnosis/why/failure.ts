@@ -54,8 +54,12 @@ function omitTestObjects(chain: Chain, names: readonly string[]): Chain {
   return { ...chain, steps, cause: cause && namesAny(cause.text, names) ? undefined : cause };
 }
 
-/** In an incident, `fault` is the open one, whose symptom the chain follows. Its cause can be another fault. */
-type FailureChain = Chain & { fault?: PlannedFault | undefined };
+export interface FailureChain extends Chain {
+  /** In an incident, the open fault, whose symptom the chain follows. Its cause can be another fault. */
+  fault?: PlannedFault | undefined;
+  /** No command shows a symptom, so the chain starts at whatever is unhealthy, which may break no check. */
+  isFromSurvey?: boolean;
+}
 
 interface ChainOptions {
   /** Also follows a symptom that needs test Pods. A report shows such a chain once, whereas hints must be repeatable. */
@@ -78,7 +82,8 @@ function explainFailure(
     const testPods = fault?.symptom ? listTestPods(state, fault.symptom) : [];
     if (!isForReport && testPods.length > 0) return undefined;
 
-    const chain = omitTestObjects(followSymptom(state, fault?.symptom), testPods);
+    const followed = followSymptom(state, fault?.symptom);
+    const chain = { ...omitTestObjects(followed, testPods), isFromSurvey: followed.command === undefined };
     // A hint does not tell the user to wait, so its evidence must be visible now.
     if (chain.cause) return { ...chain, fault, steps: verifySteps(state, chain.steps) };
     return fault || results.length === 0 ? undefined : explainTrialRestart(state, lab);

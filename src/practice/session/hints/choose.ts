@@ -25,7 +25,7 @@ export function findHintSteps(context: HintContext): HintSteps | undefined {
   return isHidden ? followHiddenFault(context) : followOpenItems(context);
 }
 
-export type HintReviews = Pick<AttemptReviews, 'mayHaveStarted' | 'diagnoseOpenLab' | 'isChecked' | 'loadOpenStart'>;
+export type HintReviews = Pick<AttemptReviews, 'mayHaveStarted' | 'diagnoseOpenLab' | 'isChecked' | 'loadOpenStart' | 'findStandingChanges'>;
 
 /** Without `words`, and on a real cluster, the hints do not follow the user's work. Returns undefined for those of a step. */
 export function chooseHints(
@@ -53,8 +53,16 @@ export function chooseHints(
   const { results = [] } = isGraded ? gradeOpenLab(store, lab, opened) : {};
   const { diagnosis, hasStarted = false } = mayHaveStarted ? reviews.diagnoseOpenLab(results) : {};
 
-  const loadStart = () => reviews.loadOpenStart();
-  const context = { ...task, results, words, diagnosis, hasStarted, isChecked: reviews.isChecked(), loadStart };
+  const context: HintContext = {
+    ...task,
+    results,
+    words,
+    diagnosis,
+    hasStarted,
+    isChecked: reviews.isChecked(),
+    loadStart: () => reviews.loadOpenStart(),
+    findStandingChanges: () => (hasStarted ? reviews.findStandingChanges() : undefined),
+  };
   const steps = findHintSteps(context);
   return steps && orderHints(context, steps);
 }

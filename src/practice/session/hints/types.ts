@@ -1,6 +1,6 @@
 // A hint, a series of hints, and what they are chosen from.
 import type { ClusterState } from '#cluster/index.ts';
-import type { Diagnosis, Evidence, RepairStep } from '../../diagnosis/types.ts';
+import type { Diagnosis, Evidence, RepairStep, StandingChanges } from '../../diagnosis/types.ts';
 import type { Translations } from '../../i18n/index.ts';
 import type { CheckResult, DocsPage, Lab, PlannedFault } from '../../labs/index.ts';
 import type { DocsPassage } from '../../labs/pages/passages.ts';
@@ -81,4 +81,6 @@ export interface HintContext extends TaskContext {
   isChecked: boolean;
   /** The cluster before the user's first change, if the attempt is recorded. */
   loadStart(): ClusterState | undefined;
+  /** Slow. */
+  findStandingChanges(): StandingChanges | undefined;
 }

@@ -6,13 +6,14 @@ import { describeCrash } from '#lib/crash.ts';
 import { deepEqual } from '#lib/json.ts';
 import { CanceledError } from '#lib/sim/index.ts';
 import { noChanges, type UserChanges } from '../../diagnosis/concealment.ts';
+import { findStandingChanges } from '../../diagnosis/explain/standingChanges.ts';
 import { addUserFiles } from '../../diagnosis/files.ts';
 import { type DiagnosisOptions, diagnose } from '../../diagnosis/index.ts';
 import { findOmittedItem } from '../../diagnosis/omission.ts';
 import { findUserChanges } from '../../diagnosis/readChanges.ts';
 import { forkCluster } from '../../diagnosis/scripts.ts';
 import { listFailures } from '../../diagnosis/trial.ts';
-import type { DiagnosedTask, DiagnosisResult, WorkStep } from '../../diagnosis/types.ts';
+import type { DiagnosedTask, DiagnosisResult, StandingChanges, WorkStep } from '../../diagnosis/types.ts';
 import { findFailureChain } from '../../diagnosis/why/failure.ts';
 import { type CheckResult, checkStatusOf, givenFilesOf, isCrossed } from '../../labs/index.ts';
 import type { FaultChain, SavedDiagnosis } from '../../review/record.ts';
@@ -209,6 +210,13 @@ export function diagnoseRecord(
     ...(options.isQuick && (found.diagnosis || !found.isComplete) && { isQuick: true }),
   };
 }
+
+/** Slow, and never saved, so that no check or report shows it. */
+export const findStandingChangesOf = (store: SessionStore, attempt: RecordedAttempt): StandingChanges | undefined =>
+  guardSearch(() => {
+    const { task, state } = loadWork(store, attempt) ?? {};
+    return task && state && findStandingChanges(task, { steps: listStepsFromStart(store, attempt, state), state });
+  });
 
 /** Slow, unless the result is saved. */
 export function diagnoseAttempt(

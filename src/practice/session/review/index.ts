@@ -3,7 +3,7 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { type Instant, runCancelable } from '#lib/sim/index.ts';
 import { reduceToFailure, withoutAnswer } from '../../diagnosis/phrases.ts';
-import type { CheckDiagnosis, DiagnosedScore, Diagnosis, DiagnosisResult } from '../../diagnosis/types.ts';
+import type { CheckDiagnosis, DiagnosedScore, Diagnosis, DiagnosisResult, StandingChanges } from '../../diagnosis/types.ts';
 import type { CheckResult, Lab, LabScore } from '../../labs/index.ts';
 import {
   createEmptyProgress,
@@ -23,6 +23,7 @@ import { listAlternatives, noAlternatives } from './alternatives.ts';
 import {
   diagnoseAttempt,
   diagnoseGradedAttempt,
+  findStandingChangesOf,
   loadUserChanges,
   loadWork,
   maxDiagnosisWork,
@@ -184,6 +185,12 @@ export class AttemptReviews {
     }
     const ofStep = diagnoseOpenStep(this.store, results, maxDiagnosisWork.patient);
     return ofStep ?? { diagnosis: undefined, hasStarted: false, isComplete: true };
+  }
+
+  /** For an open incident that has no diagnosis and no open fault. */
+  findStandingChanges(): StandingChanges | undefined {
+    const attempt = this.openCurrent();
+    return attempt && findStandingChangesOf(this.store, attempt);
   }
 
   /** Call when the user is shown what differs. The hints then do not repeat it. */

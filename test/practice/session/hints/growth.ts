@@ -32,6 +32,7 @@ export function listHints(
   const reviews = {
     mayHaveStarted: () => diagnoseOpenLab !== undefined,
     loadOpenStart: () => undefined,
+    findStandingChanges: () => undefined,
     isChecked: () => shown !== undefined,
     diagnoseOpenLab: diagnoseOpenLab ?? (() => expect.unreachable()),
   };

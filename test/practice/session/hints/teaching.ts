@@ -25,6 +25,7 @@ function listHintsAfterCheck({ diagnosis, work, task, results }: DiagnosedScript
     words: loadTranslations('en'),
     withState: (use) => use(work.state),
     loadStart: () => task.start,
+    findStandingChanges: () => undefined,
   };
   return orderHints(context, findHintSteps(context) ?? expect.unreachable()).hints;
 }

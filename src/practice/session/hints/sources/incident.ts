@@ -4,13 +4,14 @@ import { Cluster } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { findHiddenFault, findOpenFault } from '../../../diagnosis/incidentHints.ts';
-import { findFailureChain, reachesFault } from '../../../diagnosis/why/failure.ts';
+import { formatPhrases } from '../../../diagnosis/phrases.ts';
+import { type FailureChain, findFailureChain, reachesFault } from '../../../diagnosis/why/failure.ts';
 import type { Translations } from '../../../i18n/index.ts';
 import type { CheckResult, IncidentPlan, PlannedFault } from '../../../labs/index.ts';
 import { createLabWorld } from '../../../runner/world.ts';
 import { type ChainHints, describeChain } from '../chain.ts';
 import { offerRepairOf } from '../solution.ts';
-import { fence, joinParagraphs } from '../text.ts';
+import { escapeText, fence, joinParagraphs } from '../text.ts';
 import type { Hint, HintContext, HintSteps, TaskContext } from '../types.ts';
 import { repairedSteps } from './hiddenFault.ts';
 import { describeRequirement, findFirstFailure } from './task.ts';
@@ -62,16 +63,12 @@ export function followOpenFault(context: TaskContext, plan: IncidentPlan, words?
   return fault && followWrittenFault(context, fault, words);
 }
 
-/** Returns undefined if the chain reaches no cause. */
-function followFailure(context: HintContext, { faults }: IncidentPlan): HintSteps | undefined {
-  const { lab, results, words } = context;
+function followFailure(context: HintContext, { faults }: IncidentPlan, chain: FailureChain): HintSteps {
+  const { words, hasStarted } = context;
+  const { fault, isFromSurvey } = chain;
   return context.withState((state) => {
-    const chain = findFailureChain(state, lab, results);
-    if (!chain) return undefined;
-
-    const { fault } = chain;
-    if (fault && faults.length > 1 && !reachesFault(state, chain, fault))
-      return followWrittenFault(context, fault, words);
+    const mayEndElsewhere = faults.length > 1 || (hasStarted && isFromSurvey);
+    if (fault && mayEndElsewhere && !reachesFault(state, chain, fault)) return followWrittenFault(context, fault, words);
 
     const hints = describeChain(chain, workHostOf(state).name, words);
     const { key, way, cause } = hints;
@@ -94,32 +91,53 @@ function followReboot(context: TaskContext, plan: IncidentPlan): HintSteps | und
   return fault && followFault(context, fault, `reboot ${fault.id}`, []);
 }
 
-/** The evidence of a fault behind a workaround is gone, so the failed check leads to it. */
-function followWorkaround(context: HintContext, { faults }: IncidentPlan, failed: CheckResult): HintSteps {
-  const { lab, opened, words, isChecked } = context;
+function advise(context: HintContext, failed: CheckResult, message: string): Hint[] {
   const requirement = describeRequirement(context, failed);
-  const advise = (message: string): Hint[] => [
-    { ...requirement, text: `${requirement.text} ${words.format(message)}` },
-  ];
+  return [{ ...requirement, text: `${requirement.text} ${context.words.format(message)}` }];
+}
 
+/** The evidence of a fault behind a workaround is gone, so the failed check leads to it. */
+function followWorkaround(context: HintContext, failed: CheckResult): HintSteps | undefined {
+  const { lab, opened } = context;
   const hidden = context.withState((state) => runCancelable(() => findHiddenFault(state, lab, opened.before, failed)));
-  if (hidden) return followFault(context, hidden, `workaround ${hidden.id}`, advise('why.hints.workaround'));
+  return hidden && followFault(context, hidden, `workaround ${hidden.id}`, advise(context, failed, 'why.hints.workaround'));
+}
 
-  const cause = { text: words.format('diagnosis.hint.sideEffects') };
+/** If no commands undo the changes, the hints go on with `rest`. */
+function followStandingChanges(context: HintContext, rest: () => HintSteps): HintSteps {
+  const standing = context.findStandingChanges();
+  if (!standing) return rest();
+
+  const { key, what, repair } = standing;
+  const differs = escapeText(formatPhrases(what, context.words));
+  if (repair.length > 0) return { key, way: [], differs, repair };
+
+  const steps = rest();
+  return { ...steps, key, differs, cause: steps.cause && { ...steps.cause, ids: [`${key} what`] } };
+}
+
+function followFailedCheck(context: HintContext, { faults }: IncidentPlan, failed: CheckResult): HintSteps {
+  const cause = { text: context.words.format('diagnosis.hint.sideEffects') };
   if (!revertibleAspects.includes(failed.id))
-    return { key: `check ${failed.id}`, way: isChecked ? [] : [requirement], cause };
+    return { key: `check ${failed.id}`, way: context.isChecked ? [] : [describeRequirement(context, failed)], cause };
 
   // No repair brings back what a workaround has removed. With several faults, it is not known which one that hides.
   const [only, other] = faults;
   const key = `restore ${failed.id}`;
-  const way = advise('why.hints.restore');
+  const way = advise(context, failed, 'why.hints.restore');
   return only && !other ? followFault(context, only, key, way) : { key, way, cause };
 }
 
+/** The list of the user's changes is the last resort, or else a scratch object would displace a better hint. */
 export function followIncident(context: HintContext, plan: IncidentPlan): HintSteps {
-  const visible =
-    followFailure(context, plan) ?? followOpenFault(context, plan, context.words) ?? followReboot(context, plan);
-  const failed = findFirstFailure(context);
+  const { lab, results, words } = context;
+  const chain = context.withState((state) => findFailureChain(state, lab, results));
+  if (chain?.fault) return followFailure(context, plan, chain);
+  if (chain) return followStandingChanges(context, () => followFailure(context, plan, chain));
 
-  return visible ?? (failed ? followWorkaround(context, plan, failed) : repairedSteps);
+  const visible = followOpenFault(context, plan, words) ?? followReboot(context, plan);
+  const failed = findFirstFailure(context);
+  if (visible || !failed) return visible ?? repairedSteps;
+
+  return followWorkaround(context, failed) ?? followStandingChanges(context, () => followFailedCheck(context, plan, failed));
 }

@@ -18,9 +18,9 @@ function needsOwnHints(lab: Lab, { kind, what, repair, slip, needsWay, command: 
   return kind !== 'mistake' && blamed === undefined && !what.some(({ role }) => role === 'failure');
 }
 
-/** An observation has no cause of its own, and a mistake may have no typed repair. */
-export const needsChain = ({ kind, repair }: Diagnosis): boolean =>
-  kind === 'probable' || (kind !== 'irreversible' && repair.every(({ retry }) => retry !== undefined));
+/** An observation has no cause of its own, a traced value has only its chain as proof, and a mistake may have no typed repair. */
+export const needsChain = ({ kind, isTraced = false, repair }: Diagnosis): boolean =>
+  kind === 'probable' || isTraced || (kind !== 'irreversible' && repair.every(({ retry }) => retry !== undefined));
 
 /** The user has already read the task, so unfinished work differs from it only if a command has gone wrong. */
 const hasNews = ({ kind, command, what }: Diagnosis): boolean =>
