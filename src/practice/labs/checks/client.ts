@@ -163,7 +163,7 @@ const statusesOf = (pod: KubeObject | undefined): Json[] => [
 
 export const retryIntervalMs = 5_000;
 
-/** Repeats `attempt` until it returns no findings or `within` seconds of simulated time have passed. */
+/** Repeats `attempt` until it returns no findings or `within` seconds of simulated time have passed. The delay doubles each time. */
 export function retryUntilPassing(
   world: LabCluster,
   within: number,
@@ -171,8 +171,8 @@ export function retryUntilPassing(
 ): readonly Finding[] {
   const last = world.now + within * 1000;
   let findings = attempt();
-  while (findings.length > 0 && world.now < last) {
-    world.advance(Math.min(world.now + retryIntervalMs, last));
+  for (let delay = retryIntervalMs; findings.length > 0 && world.now < last; delay *= 2) {
+    world.advance(Math.min(world.now + delay, last));
     findings = attempt();
   }
   return findings;

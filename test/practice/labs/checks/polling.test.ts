@@ -1,5 +1,6 @@
 // Checks that wait: which of them share a copy of the cluster, and that a verdict follows every change in that copy.
 import { describe, expect, it } from 'vitest';
+import { retryUntilPassing } from '#practice/labs/checks/client.ts';
 import { gradeLab } from '#practice/labs/index.ts';
 import type { LabCluster } from '#practice/labs/labCluster.ts';
 import { clusterAfter, findingsOf } from './fixture.ts';
@@ -151,4 +152,16 @@ describe('the commands of a host check', () => {
     const run = { a: 'false', b: '(exit 2)' };
     expect(findingsOf(world, 'host', { host: 'node01', run, conditions, within: 7 })).toEqual(['a | 1', 'b | 2']);
   });
+});
+
+it('doubles the delay between the attempts of a connection, and makes the last one at the deadline', () => {
+  const copy = world.fork();
+  const start = copy.now;
+  const seconds: number[] = [];
+  retryUntilPassing(copy, 60, () => {
+    seconds.push((copy.now - start) / 1000);
+    return [{ expected: 'a response', found: 'none' }];
+  });
+
+  expect(seconds).toEqual([0, 5, 15, 35, 60]);
 });
