@@ -384,7 +384,7 @@ export class AppController implements App {
     }
   }
 
-  busy(message: string, action: () => void): void {
+  busy(message: string, action: () => void, awaited?: Promise<unknown>): void {
     this.message = message;
     if (message !== '') this.draw();
     this.typeAhead.schedule(() => {
@@ -396,6 +396,6 @@ export class AppController implements App {
         else this.message = describeError(this.deps.translations, error);
       }
       this.changed();
-    });
+    }, awaited);
   }
 }

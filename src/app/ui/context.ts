@@ -235,8 +235,9 @@ export interface App {
   /**
    * Shows a status message, then calls `runAction`. Keys wait for it, and an error is shown in the footer. If it is slow,
    * repeated presses of its key are dropped. The message is empty for an action that is usually quick.
+   * With `awaited`, the action runs once that has settled.
    */
-  busy(message: string, action: () => void): void;
+  busy(message: string, action: () => void, awaited?: Promise<unknown>): void;
   /** Copies text to the clipboard. Returns a message that says whether that worked, and otherwise what does. */
   copy(text: string): string;
   quit(): void;

@@ -194,9 +194,10 @@ export class Session {
 
   /**
    * Grades the current state of the cluster and files. If a step passes, the next one opens. Pass a grading function
-   * for a lab on a real cluster. The diagnosis is slower than the verdict, so `reviews.addDiagnosis` adds it.
+   * for a lab on a real cluster, or the score of this state if a tick has it. The diagnosis is slower than the verdict,
+   * so `reviews.addDiagnosis` adds it.
    */
-  check(grade?: (lab: Lab, opened: Opened) => LabScore): LabScore {
+  check(grade?: LabScore | ((lab: Lab, opened: Opened) => LabScore)): LabScore {
     const { store } = this;
     refuseHelp(store, 'check');
     this.leaveIntro();
@@ -204,7 +205,10 @@ export class Session {
     // This is read first, so that the score is discarded if another window changes the step in between.
     const opened = store.readProgress().opened as Opened;
     const { lab, steps } = this.opened();
-    const graded = grade?.(lab, opened) ?? addCauses(store, lab, gradeOpenLab(store, lab, opened));
+    const graded =
+      typeof grade === 'function'
+        ? grade(lab, opened)
+        : addCauses(store, lab, grade ?? gradeOpenLab(store, lab, opened));
     const score = keepsSecret(lab, opened) ? this.reviews.conceal(lab, graded) : graded;
     recordCheck(store, opened, score);
     if (steps?.isFinished) return score;

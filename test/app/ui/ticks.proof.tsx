@@ -1,7 +1,7 @@
 // Tests the ticks of a lab on a real session. The jobs run in this process, as JSON, and a test can hold them back.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { decodeTickJob, encodeTickJob } from '#app/background/messages.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { enterTest } from '#practice/session/labs/enter.ts';
@@ -336,4 +336,63 @@ it('ticks a test only once it continues as a lab', async () => {
   await type(keys.f2, '\r', '\r');
   await run(answer);
   expect([marks(), saved().map(([points]) => points)]).toEqual(['✓✓✓ ', [80, 100]]);
+});
+
+describe('a check', () => {
+  async function openCountingLab() {
+    const window = await openLab();
+    const check = vi.spyOn(window.session, 'check');
+    /** For each check: whether it got the score of a tick. */
+    return { ...window, listReused: () => check.mock.calls.map(([known]) => known !== undefined) };
+  }
+
+  it('takes the grade of a solve, however old it is', async () => {
+    const { run, wait, type, frame, status, listReused } = await openCountingLab();
+    await run(create(), answer);
+    await waitUntil(() => status() === '✓ Solved');
+    await wait(30);
+    await type(keys.f2);
+
+    expect(frame()).toContain('✓ Solved in');
+    expect(listReused()).toEqual([true]);
+  });
+
+  it('takes a failing grade only while it is recent', async () => {
+    const { run, fixture, type, frame, listReused } = await openCountingLab();
+    await run(create('small'));
+    await type(keys.f2);
+    expect(frame()).toMatch(/Found +small/);
+
+    fixture.wait(20);
+    await type(keys.f2);
+    expect(listReused()).toEqual([true, false]);
+  });
+
+  it('waits for the running job, however long it takes', async () => {
+    const { run, fixture, type, jobs, panel, listReused } = await openCountingLab();
+    jobs.isHeld = true;
+    await run(create('small'));
+    await type(keys.f2);
+    expect(listReused()).toEqual([]);
+
+    fixture.wait(20);
+    jobs.isHeld = false;
+    await waitUntil(() => panel() === 'Check');
+    expect(listReused()).toEqual([true]);
+  });
+
+  it('grades by itself if the job fails, or if a command that has made a change is still running', async () => {
+    const { run, fixture, type, jobs, listReused } = await openCountingLab();
+    jobs.isBroken = true;
+    await run(create('small'));
+    await type(keys.f2);
+
+    jobs.isBroken = false;
+    await run(answer);
+    const running = fixture.type(`${resize('large')}; sleep 2`);
+    await waitUntil(() => fixture.session.reviews.openTicks(itemized)?.readChanges()?.isChanging === true);
+    await type(keys.f2);
+    await running;
+    expect(listReused()).toEqual([false, false]);
+  });
 });

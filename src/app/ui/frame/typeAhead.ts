@@ -24,16 +24,18 @@ export class TypeAhead {
     else if (!this.isForClosedTerminal(key)) this.deliver(key);
   }
 
-  /** Runs the action after the current frame. Keys wait until then, so that each applies to the result of the last. */
-  schedule(action: () => void): void {
+  /** Runs the action after the current frame, and after `awaited`. Keys wait until then, so that each applies to the result of the last. */
+  schedule(action: () => void, awaited?: Promise<unknown>): void {
     if (this.pendingActions === 0) this.pendingSince = this.app.deps.now();
     this.pendingActions += 1;
-    setTimeout(() => {
+    const run = (): void => {
       action();
       this.pendingActions -= 1;
       if (this.app.deps.now() - this.pendingSince > slowActionTime) this.app.input.dropRepeats();
       for (const key of this.queue.splice(0)) this.press(key);
-    });
+    };
+    if (awaited) void awaited.then(() => setTimeout(run));
+    else setTimeout(run);
   }
 
   terminalLeft(): void {

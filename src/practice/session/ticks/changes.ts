@@ -7,6 +7,8 @@ import type { AttemptEvent, FileVersions } from '../../review/record.ts';
 export interface WorkChanges {
   /** Differs after each finished change. A command that only reads, or that is still running, leaves it alone. */
   version: string;
+  /** A command or a background job that has changed something is still running, so `version` does not identify the state. */
+  isChanging: boolean;
   /** The time of the last change. Undefined if the task is untouched. */
   changedAt: Instant | undefined;
   /** The number of commands that have ended, including those that only read. */
@@ -40,6 +42,7 @@ export function summarizeChanges(events: readonly AttemptEvent[], files: FileVer
 
   return {
     version: JSON.stringify([finished, ofJobs, files]),
+    isChanging: finished < changes.length,
     changedAt: times.length > 0 ? Math.max(...times) : undefined,
     commandCount: ends.size,
     subjects: changes.map(({ step }) => ends.get(step)).map((end) => (end ? listSubjects(end.effects) : [])),

@@ -47,6 +47,11 @@ export class AttemptTicks {
     return diagnosis?.isHidden ? undefined : diagnosis;
   }
 
+  /** The cluster's own time, which a user can advance. */
+  readClock(): Instant {
+    return this.store.withCluster(({ now }) => now);
+  }
+
   /** The job has the cluster itself, so `send` must serialize it at once. */
   sendJob<Result>(goal: TickJob['goal'], send: (job: TickJob) => Result): Result | undefined {
     const { store, attempt } = this;

@@ -38,6 +38,5 @@ export function runTickJob(store: SessionStore, { attempt: id, goal, state }: Ti
 
   const readFile = (path: string, until?: number): string | undefined =>
     goal === 'start' ? getOwn(givenFilesOf(lab), path.replace(/^\.\//, '')) : store.readFile(lab.id, path, until);
-  const score = scoreLab(lab, new Cluster(graded, false), record.setup.before, readFile);
-  return { score: { ...score, results: score.results.map(({ inputs: _, ...result }) => result) } };
+  return { score: scoreLab(lab, new Cluster(graded, false), record.setup.before, readFile) };
 }

@@ -1,4 +1,5 @@
 // Grades the open lab in the background after each change, one job at a time and always for the newest state.
+import type { Instant } from '#lib/sim/index.ts';
 import type { Lab, LabScore } from '#practice/labs/index.ts';
 import type { WorkChanges } from '#practice/session/ticks/changes.ts';
 import type { AttemptTicks } from '#practice/session/ticks/index.ts';
@@ -15,6 +16,16 @@ const maxGradeAge = 5000;
 /** A shorter recovery is over before the user has typed a command. */
 const minRecovery = 2000;
 
+/** A grade in the background. */
+interface Grade {
+  version: string;
+  /** The cluster's time in the graded state. */
+  at: Instant;
+  /** Settles when `score` is set, or when the job has failed. */
+  done: Promise<unknown>;
+  score?: LabScore | undefined;
+}
+
 export class LiveGrader {
   /** Undefined for an incident, whose items tick only with the solve. */
   start: LabScore | undefined;
@@ -22,6 +33,7 @@ export class LiveGrader {
   latest: GradedWork | undefined;
   /** The score of a solve that was recorded here, until the user opens its result. */
   unseenSolve: LabScore | undefined;
+  private lastGrade: Grade | undefined;
   private recoveredAt: number | undefined;
   private seen: WorkChanges | undefined;
   private isDue = false;
@@ -60,9 +72,22 @@ export class LiveGrader {
     if (this.isDue && !this.isRunning) void this.gradeWhileDue();
   }
 
-  /** Runs a check that the user has requested, and takes its score. */
-  adopt<Score extends LabScore>(check: () => Score): GradedWork & { score: Score } {
-    const graded = { changes: this.readChanges(), score: check() };
+  /** Returns the job that is grading the present state, which a check should wait for. */
+  findRunningGrade(): Promise<unknown> | undefined {
+    const grade = this.findCurrentGrade();
+    if (!grade || grade.score) return undefined;
+
+    // The check is about the moment at which the user has asked for it, so the wait does not make the grade old.
+    const { now } = this.app.deps;
+    const askedAt = now();
+    return grade.done.then(() => {
+      grade.at += now() - askedAt;
+    });
+  }
+
+  /** Runs a check that the user has requested, and takes its score. The check gets the score of this state, if it is known. */
+  adopt<Score extends LabScore>(check: (known: LabScore | undefined) => Score): GradedWork & { score: Score } {
+    const graded = { changes: this.readChanges(), score: check(this.findCurrentGrade()?.score) };
     this.latest = graded;
     this.gradedAt = this.app.deps.now();
     // The jobs of a test were refused, and its task now continues as a lab.
@@ -72,6 +97,17 @@ export class LiveGrader {
 
   close(): void {
     this.isClosed = true;
+  }
+
+  /** Time alone can change a result, so only a solve that the user has not seen stays current without a limit. */
+  private findCurrentGrade(): Grade | undefined {
+    const { lastGrade: grade, ticks, lab } = this;
+    const changes = this.readChanges();
+    if (!ticks || !grade || changes?.version !== grade.version || changes.isChanging) return undefined;
+    if (this.unseenSolve && grade.score?.passed) return grade;
+
+    // The checks of an incident look minutes ahead.
+    return ticks.readClock() - grade.at <= (lab.incident ? regradeDelay : maxGradeAge) ? grade : undefined;
   }
 
   /** A repair can take effect later than the checks look ahead, and the user sees that with a command. */
@@ -108,6 +144,23 @@ export class LiveGrader {
     return (await this.ticks?.sendJob(goal, (job) => background.runTickJob(job))) ?? {};
   }
 
+  private async gradeVersion({ version }: WorkChanges): Promise<TickJobResult> {
+    const done = this.ticks?.sendJob('score', (job) => {
+      const running = this.app.deps.background.runTickJob(job);
+      const grade: Grade = {
+        version,
+        at: job.state.sim.now,
+        done: running.then(
+          ({ score }) => Object.assign(grade, { score }),
+          () => {},
+        ),
+      };
+      this.lastGrade = grade;
+      return running;
+    });
+    return (await done) ?? {};
+  }
+
   private async grade(): Promise<void> {
     const { app } = this;
     await app.deps.catchUp();
@@ -115,7 +168,7 @@ export class LiveGrader {
     this.isDue = false;
     this.gradedAt = app.deps.now();
 
-    const { score } = changes ? await this.runJob('score') : {};
+    const { score } = changes && !this.isClosed ? await this.gradeVersion(changes) : {};
     if (score && !this.lab.incident)
       this.start ??=
         changes?.changedAt === undefined && this.ticks?.beginsAtStart ? score : (await this.runJob('start')).score;

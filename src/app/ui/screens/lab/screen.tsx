@@ -125,7 +125,7 @@ function showCheck(context: LabContext, graded: GradedWork, wasSolved: boolean):
 function check(context: LabContext): LabScore {
   const { session } = context.app;
   const wasSolved = session.opened().solved;
-  const graded = context.grader.adopt(() => session.check());
+  const graded = context.grader.adopt((known) => session.check(known));
 
   showCheck(context, graded, wasSolved);
   return graded.score;
@@ -180,7 +180,7 @@ function listLabActions(context: LabContext): Action[] {
   const { app, open, panes, outcome, grader } = context;
   const { lab } = open;
   const solved = open.solved && grader.latest?.score.passed !== false;
-  const grade = (): void => app.busy(app.translate('lab.checking'), () => check(context));
+  const grade = (): void => app.busy(app.translate('lab.checking'), () => check(context), grader.findRunningGrade());
   const onEnter = solved && { keys: ['enter'], isMain: true };
   const goOn: Action[] = canMoveOn(open)
     ? [
@@ -208,7 +208,7 @@ function listLabActions(context: LabContext): Action[] {
       name: 'lab.result',
       key: 'result',
       isUnlisted: !open.solved,
-      run: () => app.busy(app.translate('lab.checking'), () => openResult(context)),
+      run: () => app.busy(app.translate('lab.checking'), () => openResult(context), grader.findRunningGrade()),
       ...(grader.unseenSolve && onEnter),
     },
     ...goOn,
