@@ -12,6 +12,9 @@ protocol: The client uses {protocol}, but port {port} of Service {name} is {offe
 noSuchPort: The client connects to port {port}, but Service {name} has only {ports}.
 nodePorts: The node ports of all Services are {ports}.
 noHostListener: Nothing listens on port {port} of {host}, and it is not the node port of a Service.
+loopbackListener: On {host}, a process listens on 127.0.0.1:{port}.
+loopbackOnly: Port {port} of {host} is open only on the loopback address, and not on {ip}. Connect to 127.0.0.1 on that host.
+bindAddress: the address on which the process listens
 localPolicy: Service {name} has {field} set to Local.
 endpointNodes: Its ready Pods run only on {nodes}.
 noLocalEndpoint: With {field} Local, node {node} forwards only to its own Pods, and it has no Pod of Service {name}.

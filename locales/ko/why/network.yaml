@@ -12,6 +12,9 @@ protocol: 클라이언트는 {protocol}을(를) 사용하지만 Service {name}�
 noSuchPort: 클라이언트는 포트 {port}에 연결하지만 Service {name}에는 {ports}만 있습니다.
 nodePorts: 모든 Service의 노드 포트는 {ports}입니다.
 noHostListener: "{host}의 포트 {port}에서 수신하는 프로세스가 없고, 이 포트는 Service의 노드 포트도 아닙니다."
+loopbackListener: "{host}에서 프로세스가 127.0.0.1:{port} 주소로 수신하고 있습니다."
+loopbackOnly: "{host}의 포트 {port}은(는) 루프백 주소에만 열려 있고 {ip}에는 열려 있지 않습니다. 그 호스트에서 127.0.0.1로 접속하세요."
+bindAddress: 프로세스가 수신하는 주소
 localPolicy: Service {name}의 {field}이(가) Local입니다.
 endpointNodes: 준비된 Pod는 {nodes}에서만 실행 중입니다.
 noLocalEndpoint: "{field}이(가) Local이면 노드 {node}은(는) 자신의 Pod로만 전달하는데, 이 노드에는 Service {name}의 Pod가 없습니다."

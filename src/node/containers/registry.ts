@@ -173,7 +173,9 @@ function credentialsApplyTo(server: string, repository: string): boolean {
 }
 
 /** Resolves an image reference in the registries. Returns the image's details or the runtime's error. */
-export function lookUpImage(text: string): RegistryImage | { name: string; error: string } | { invalid: string } {
+export function lookUpImage(
+  text: string,
+): RegistryImage | { name: string; error: string; lacksTag?: true } | { invalid: string } {
   const reference = parseImageReference(text);
   if (!reference)
     return { invalid: `couldn't parse image name "${text}": invalid reference format${formatUppercaseError(text)}` };
@@ -189,7 +191,7 @@ export function lookUpImage(text: string): RegistryImage | { name: string; error
     };
   }
 
-  if (tag && !hasTag(known, tag)) return { name, error: notFound(name) };
+  if (tag && !hasTag(known, tag)) return { name, error: notFound(name), lacksTag: true };
   const bytes =
     Math.round(known.megabytes * 1_048_576 * (/alpine|slim/.test(tag) ? 0.3 : 1)) +
     (Number.parseInt(hex(name).slice(0, 4), 16) % 60_000);

@@ -2,7 +2,7 @@
 import { type CommandEffects, isPermissionError, type ProgramRun } from '#lib/effects.ts';
 import { textAfterLast } from '#lib/strings.ts';
 
-/** These programs only look around, or answer with their exit status. Their failure would hide the one before it. */
+/** These programs only look around, or answer with their exit status. Without an error, that is no failure. */
 const ordinaryCommand =
   /^([ef]?grep|ls|cat|head|tail|less|more|find|stat|file|wc|diff|cmp|test|\[|true|false|which|pgrep|pidof|ps|id|whoami|hostname|date|sleep|clear|man|vim?|view|nano|systemctl( -\S+)* (status|is-\w+))( |$)/;
 
@@ -24,6 +24,7 @@ export function classifyOutcome(
   { programs, error }: Pick<CommandEffects, 'programs' | 'error'>,
 ): 'failed' | 'succeeded' | 'ordinary' {
   if (isPermissionError(error?.text) || launchFailures.includes(status)) return 'failed';
+  if (status !== 0 && error?.program && isOrdinary(error.program)) return 'failed';
   const notable = programs.filter((run) => !isOrdinary(run) && !isWrapper(run));
   // Ctrl-C ends a program before it is logged.
   if (status !== 0 && (status === interruptedStatus || notable.some((run) => run.status !== 0))) return 'failed';

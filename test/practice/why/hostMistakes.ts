@@ -32,6 +32,7 @@ export const hostMistakes: Readonly<Record<string, readonly [setup: string, comm
   'a name without svc': ['true', get('web.default.cluster.local:8080')],
   'a Service name on a host': ['true', 'curl -m 2 web:8080'],
   'a Service without a node port': ['true', 'curl -m 2 node01:30080'],
+  'a port on the loopback address': ['true', 'curl -m 2 controlplane:2381/metrics'],
   'a missing page': ['true', get('web:8080/nope')],
   'a policy with the Service port': [toWeb('{ports: [{port: 8080}]}'), get('web:8080')],
   'a policy with another label': [toWeb('{from: [{podSelector: {matchLabels: {app: client}}}]}'), get('web:8080')],

@@ -120,7 +120,8 @@ it.each([
 
 it.each([
   ['grep nope /etc/hosts', 'ordinary'],
-  ['ssh node01 ls /nope', 'ordinary'],
+  ['ssh node01 ls /nope', 'failed'],
+  ['cat /etc/hostz | grep base', 'failed'],
   ['ssh node01 systemctl is-active nope', 'ordinary'],
   ['kubectl get pods | grep nope', 'succeeded'],
   ['ssh controlplane cat /etc/kubernetes/admin.conf', 'failed'],
@@ -164,6 +165,16 @@ it('skips an interrupted watch for the failure before it', () => {
   const toFailure = (line: string) => ({ command: commandOnHost('base', line), isLatest: true });
   const failure = { ...toFailure('kubectl get pods -w'), earlier: [toFailure('kubectl get pdos')] };
   expect(askWhy(copyCluster(prepared.state), '', failure)).toMatchSnapshot();
+});
+
+it('names a typo or a wrong namespace at once, also if the task hides a fault', () => {
+  const lab = { ...(readLab('ca-rbac-sa-deployer') as Lab), hidesFault: true };
+  const store = createMemorySessionStore([lab], initialClusterState, () => 0);
+  new Session(store).start(lab.id);
+  const answers = ['kubectl describe node ndoe01', 'kubectl get deployment coredns', 'cat /etc/hostz'].map((line) =>
+    askWhyIn(store, '', { command: commandOnHost('base', line), isLatest: true }),
+  );
+  expect(answers.join('\n\n')).toMatchSnapshot();
 });
 
 describe('without a failure', () => {

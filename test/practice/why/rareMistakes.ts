@@ -388,6 +388,7 @@ kubectl create clusterrole extra --verb=list --resource=daemonsets`,
     editManifest('kube-apiserver', 's,--client-ca-file=.*,--client-ca-file=/etc/kubernetes/pki/front-proxy-ca.crt,'),
     run('kubectl get pods'),
   ],
+  'a missing tag of a repository without latest': [pod('', '', 'registry.k8s.io/coredns/coredns:latest'), 'pod/app'],
   'an invalid token': [
     'kubectl config set-credentials bob --token=nope\nkubectl config set-context --current --user=bob',
     run('kubectl get pods'),

@@ -17,6 +17,7 @@ import {
   readDefaultNamespace,
 } from '../../diagnosis/why/explain.ts';
 import { matchesStepOutput, type TutorialStep } from '../../labs/index.ts';
+import { inCommand } from '../../why/input/proposals.ts';
 import type { Location, Sentence } from '../../why/types.ts';
 import { summarizeWhy } from '../hints/chain.ts';
 import { refuseHelp } from '../labs/enter.ts';
@@ -177,8 +178,8 @@ function explainTarget(
 function limitLinks(store: SessionStore, report: WhyReport): WhyReport {
   const { opened } = store.readProgress();
   if (!opened || !isInTroubleshooting(store) || report.state !== 'failing') return report;
-  // The wrong host is not the task's fault.
-  if (report.cause?.kind === 'wrongHost') return report;
+  // A typo, a wrong namespace or a wrong host is not the task's fault.
+  if (deepEqual(report.cause?.where, [inCommand])) return report;
 
   // Names of Pods change, so a chain is recognized by its sentences and its cause.
   const chain = JSON.stringify([report.steps.map(({ text }) => text.key), report.cause?.where]);

@@ -66,8 +66,32 @@ function explainServicePort(service: Service, { asked: { port }, protocol }: Net
   };
 }
 
-function explainHostPort(host: HostState, { asked: { port } }: NetworkFlow, { client }: WhyContext): Answer {
-  const all = client.list('services');
+/** Returns undefined unless a process of the host accepts this port on the loopback address. */
+function explainLoopbackPort(
+  host: HostState,
+  { asked: { ip, port } }: NetworkFlow,
+  context: WhyContext,
+): Answer | undefined {
+  const { network, now } = context.cluster;
+  const local = network.from(undefined, host.facts.address, nodeNameOf(host)).connect('127.0.0.1', port, now);
+  if (ip.startsWith('127.') || local.outcome !== 'open') return undefined;
+
+  const params = { host: host.name, ip, port };
+  return {
+    steps: [step(sentence('network.loopbackListener', params), 'ss -tln', `127.0.0.1:${port}`, host.name)],
+    cause: {
+      text: sentence('network.loopbackOnly', params),
+      where: [locateInClient('clientRequest'), { text: sentence('network.bindAddress') }],
+    },
+  };
+}
+
+function explainHostPort(host: HostState, flow: NetworkFlow, context: WhyContext): Answer {
+  const local = explainLoopbackPort(host, flow, context);
+  if (local) return local;
+
+  const { port } = flow.asked;
+  const all = context.client.list('services');
   const exposed = all.filter(({ spec }) => spec.ports?.some(({ nodePort }) => nodePort));
   const nodePorts = exposed.flatMap(({ metadata, spec }) =>
     (spec.ports ?? []).map(({ nodePort, protocol }) => `${nodePort}/${protocol} (${metadata.name})`),

@@ -64,10 +64,8 @@ function explainImage(sync: PodSyncContext, container: Container, at: ContainerL
   const notice = (isSandbox || !explainMissingImage(text)) && findImageNotice(text, { isSandbox, setupImages });
   const limit = notice && findLimitCause([notice]);
   if (limit) return { steps: [], cause: { ...limit, where: [at('image')] } };
-  if ('error' in image) {
-    const hasRepository = !('error' in lookUpImage(text.replace(/[:@][^/]*$/, '')));
-    return blame(explainMissingImage(text) ? 'imageUnknown' : hasRepository ? 'noTag' : 'noRepository', at('image'));
-  }
+  if ('error' in image)
+    return blame(explainMissingImage(text) ? 'imageUnknown' : image.lacksTag ? 'noTag' : 'noRepository', at('image'));
 
   if ('error' in resolveImageFromHost(sync.host, text, sync.context))
     return { steps: [], next: { about: 'node', name: node, pod: sync.pod } };
