@@ -4,10 +4,13 @@ import { copyClusterState } from '#cluster/copy.ts';
 import { openClusterCopy } from '#cluster/fork.ts';
 import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { EffectLog } from '#lib/effects.ts';
+import { quoteWord } from '#lib/formats/stringFormat.ts';
+import { deepEqual } from '#lib/json.ts';
 import { spendWork, WorkBudget } from '#lib/sim/index.ts';
-import { isIncompleteCommand, type SavedShell } from '../terminal/index.ts';
+import { isIncompleteCommand, type SavedShell, type UserTerminal } from '../terminal/index.ts';
 import { EndlessWait } from '../terminal/scripts/driver.ts';
 import { createTerminal, runInSimulatedTime } from '../terminal/scripts/userScript.ts';
+import type { ShellStateDiff } from '../terminal/shellState.ts';
 import { startingTerminalOf } from '../walkthrough/typing.ts';
 import { addUserFiles } from './files.ts';
 import { countLinesBeforeLastWaits, selectEffectiveLines } from './lines.ts';
@@ -16,8 +19,6 @@ import type { DiagnosedTask, Work, WorkStep } from './types.ts';
 /** A command of a script and the state after it. */
 export interface ScriptStep extends WorkStep {
   after: ClusterState;
-  /** The shell in which it has run. */
-  shell?: SavedShell | undefined;
 }
 
 export interface ScriptRun extends Work {
@@ -51,20 +52,70 @@ export function splitScript(script: string): string[] {
 
 type LineResult = Pick<ScriptStep, 'hasFailed' | 'effects' | 'shell'>;
 
-/** Returns a function that runs a command in the user's shell. */
+function runLine(cluster: Cluster, terminal: UserTerminal, line: string, maxTime: number): LineResult {
+  const shell = terminal.state.shells.at(-1);
+  const log = new EffectLog();
+  const program = terminal.observer.log(log, terminal.script(line, { out: () => {}, err: () => {} }));
+  try {
+    const status = runInSimulatedTime(program, cluster, {}, { total: maxTime, work: new WorkBudget(maxCommandWork) });
+    return { hasFailed: status !== 0, effects: log.summarize(status), shell };
+  } catch (error) {
+    if (error instanceof EndlessWait) return { hasFailed: true, effects: log.summarize(), shell };
+    throw error;
+  } finally {
+    terminal.saveState();
+  }
+}
+
+/** Returns a function that runs a command in a new shell of the user. */
 export function openShell(cluster: Cluster, maxTime = maxCommandTime): (line: string) => LineResult {
   const terminal = createTerminal(cluster, startingTerminalOf(cluster.state));
-  return (line) => {
-    const shell = terminal.state.shells.at(-1);
-    const log = new EffectLog();
-    const program = terminal.observer.log(log, terminal.script(line, { out: () => {}, err: () => {} }));
-    try {
-      const status = runInSimulatedTime(program, cluster, {}, { total: maxTime, work: new WorkBudget(maxCommandWork) });
-      return { hasFailed: status !== 0, effects: log.summarize(status), shell };
-    } catch (error) {
-      if (error instanceof EndlessWait) return { hasFailed: true, effects: log.summarize(), shell };
-      throw error;
-    }
+  return (line) => runLine(cluster, terminal, line, maxTime);
+}
+
+/** A line to run again. One without a `shell` runs in a new one. */
+export interface RepeatedLine extends Pick<WorkStep, 'line' | 'shell'> {
+  /** The namespace of the current context while it runs, which also reaches kubectl behind an alias or a function. */
+  namespace?: string | undefined;
+}
+
+const setContextNamespace = (word: string): string => `kubectl config set-context --current --namespace=${word}`;
+
+function runInNamespace(
+  cluster: Cluster,
+  open: () => UserTerminal,
+  namespace: string,
+  run: () => LineResult,
+): LineResult {
+  const terminal = open();
+  const read = "previous=$(kubectl config view --minify -o 'jsonpath={..namespace}')";
+  runLine(cluster, terminal, `${read}; ${setContextNamespace(quoteWord(namespace))}`, maxCommandTime);
+  const result = run();
+  runLine(cluster, terminal, setContextNamespace('"$previous"'), maxCommandTime);
+  return result;
+}
+
+/** Runs each line in its recorded shell. What a repeated line assigns replaces the recorded value for the later ones. */
+export function repeatLines(cluster: Cluster, maxTime = maxCommandTime): (repeated: RepeatedLine) => LineResult {
+  const runInNewShell = openShell(cluster, maxTime);
+  const assignedOnHosts = new Map<string, ShellStateDiff>();
+
+  const runInShell = (shell: SavedShell, line: string): LineResult => {
+    const assigned = assignedOnHosts.get(shell.host);
+    const memory = { ...shell.memory, ...assigned };
+    const terminal = createTerminal(cluster, { shells: [{ ...shell, memory }] });
+    const result = runLine(cluster, terminal, line, maxTime);
+    const after = Object.entries(terminal.state.shells[0]?.memory ?? {});
+    const changed = after.filter(([key, value]) => !deepEqual(memory[key], value));
+    assignedOnHosts.set(shell.host, { ...assigned, ...Object.fromEntries(changed) });
+    return result;
+  };
+
+  return ({ line, shell, namespace }) => {
+    const run = (): LineResult => (shell ? runInShell(shell, line) : runInNewShell(line));
+    const open = (): UserTerminal =>
+      createTerminal(cluster, shell ? { shells: [shell] } : startingTerminalOf(cluster.state));
+    return namespace ? runInNamespace(cluster, open, namespace, run) : run();
   };
 }
 

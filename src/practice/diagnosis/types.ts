@@ -5,6 +5,7 @@ import type { CommandEffects } from '#lib/effects.ts';
 import type { Lab, LabScore, LabSnapshot } from '../labs/index.ts';
 import type { DocsPassage } from '../labs/pages/passages.ts';
 import type { SlipKind, SlipSentence } from '../labs/slips.ts';
+import type { SavedShell } from '../terminal/index.ts';
 import type { Cause } from '../why/types.ts';
 
 export interface DiagnosedTask {
@@ -21,6 +22,8 @@ export interface WorkStep {
   line: string;
   /** The files and the standard input that it read on the user's own computer. */
   input?: string;
+  /** The shell as it was before the step. Undefined for the user's own shell. */
+  shell?: SavedShell | undefined;
   hasFailed: boolean;
   /** Milliseconds since the start of its attempt. */
   at: number;
@@ -86,6 +89,8 @@ export interface DiagnosedSlip {
 export interface KnowledgeGap {
   /** The rule, or the way to find out. It does not have the answer. */
   rule: readonly string[];
+  /** The product's own rule for the wrong field. It replaces the texts that are about the whole item. */
+  lesson?: Phrase;
   /** May have the answer. */
   details: readonly string[];
   passage: DocsPassage | undefined;

@@ -3,7 +3,7 @@ import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { type CommandEffects, EffectLog } from '#lib/effects.ts';
 import { removeFile } from '#linux/host/index.ts';
-import type { UserTerminal } from '../terminal/index.ts';
+import type { SavedShell, UserTerminal } from '../terminal/index.ts';
 import { EndlessWait } from '../terminal/scripts/driver.ts';
 import { createTerminal } from '../terminal/scripts/userScript.ts';
 import { applyEditStrictly, diffEdit, EditMismatch } from '../walkthrough/editDiff.ts';
@@ -41,13 +41,14 @@ export class RepairTerminal {
   constructor(
     state: ClusterState,
     private readonly pause: number,
+    shell?: SavedShell,
   ) {
     this.cluster = forkCluster(state);
     // The user does not have these copies, and the grader would prefer them to what a step writes on the task's host.
     const base = workHostOf(this.cluster.state);
     for (const subject of Object.keys(base.files))
       if (findOriginalFile(state, { host: base.name, subject })) removeFile(base, subject);
-    this.terminal = createTerminal(this.cluster, startingTerminalOf(state));
+    this.terminal = createTerminal(this.cluster, shell ? { shells: [shell] } : startingTerminalOf(state));
   }
 
   type({ change, ...step }: DraftStep): TypedStep {

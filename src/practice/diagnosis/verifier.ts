@@ -6,11 +6,20 @@ import { deepEqual } from '#lib/json.ts';
 import { WorkBudget } from '#lib/sim/index.ts';
 import type { CheckSpec } from '../labs/checks/kind.ts';
 import { type CheckResult, isQuickCheck } from '../labs/index.ts';
-import { type Difference, isExtra, isRestart, isSameSubject, isSwap, type Restart, signatureOf } from './compare/difference.ts';
+import type { SavedShell } from '../terminal/index.ts';
+import {
+  type Difference,
+  isExtra,
+  isRestart,
+  isSameSubject,
+  isSwap,
+  type Restart,
+  signatureOf,
+} from './compare/difference.ts';
 import { listUserChanges } from './compare/index.ts';
 import { subtract } from './compare/values.ts';
 import { addsFinding, corruptsFile, displacesClaim, losesStorage } from './damage.ts';
-import { forkCluster, openShell } from './scripts.ts';
+import { forkCluster, type RepeatedLine, repeatLines } from './scripts.ts';
 import { listImpliedRestarts } from './search/restarts.ts';
 import { applyEdits, countPoints, listFailures, type Trial } from './trial.ts';
 import type { DiagnosedTask, RepairStep } from './types.ts';
@@ -180,8 +189,8 @@ export class Verifier {
   }
 
   /** Returns the lines that have had an error. */
-  private runLines(cluster: Cluster, lines: readonly string[]): string[] {
-    const runLine = openShell(cluster, waits.command * 1000);
+  private runLines(cluster: Cluster, lines: readonly RepeatedLine[]): RepeatedLine[] {
+    const runLine = repeatLines(cluster, waits.command * 1000);
     const failed = lines.filter((line) => {
       this.checkBudget();
       return runLine(line).effects?.error;
@@ -201,7 +210,11 @@ export class Verifier {
     const edited = lines.length > 0 && edits.length > 0 && this.run(edits);
     const trial = edited ? { ...edited, cluster: forkCluster(edited.cluster.state) } : applyEdits(this.state, edits);
     const { cluster } = trial;
-    if (lines.length > 0) this.runLines(cluster, lines);
+    if (lines.length > 0)
+      this.runLines(
+        cluster,
+        lines.map((line) => ({ line })),
+      );
     else if (edits.length === 0) cluster.advance(cluster.now + waits.long * 1000);
 
     this.shared.trials.set(key, trial);
@@ -344,8 +357,8 @@ export class Verifier {
   replay(
     earlier: ClusterState,
     edits: readonly Difference[],
-    lines: readonly string[],
-  ): Gain & { failedLines: string[] } {
+    lines: readonly RepeatedLine[],
+  ): Gain & { failedLines: RepeatedLine[] } {
     const { task, state, results } = this;
     const { cluster } = applyEdits(earlier, edits);
     const failedLines = this.runLines(cluster, lines);
@@ -374,9 +387,10 @@ export class Verifier {
     return isUndone && !losesStorage(this.state, cluster.state) ? { [proof]: true, undoing } : undefined;
   }
 
-  proveTyped(draft: Draft): TypedRepair | undefined {
+  /** Without `shell`, it types the draft in a new one. */
+  proveTyped(draft: Draft, shell?: SavedShell): TypedRepair | undefined {
     this.checkBudget();
-    const terminal = new RepairTerminal(this.state, 2);
+    const terminal = new RepairTerminal(this.state, 2, shell);
     const steps = terminal.typeDraft(draft);
     if (!steps) return undefined;
 

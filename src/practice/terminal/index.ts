@@ -396,7 +396,8 @@ export class UserTerminal {
     this.shell.status = 255;
   }
 
-  private saveState(): void {
+  /** Brings `state` up to date. Only a caller of `script` has to. */
+  saveState(): void {
     const bootOf = ({ host, hostname }: HostMachine): Partial<SavedShell> =>
       hostname === this.shells[0]?.machine.hostname ? {} : { boot: host.facts.bootID };
     this.state.shells = this.shells.map((shell) => {

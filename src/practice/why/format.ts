@@ -40,8 +40,8 @@ export function formatWhere(where: readonly Location[], words: Translations): st
 export const formatFullSentence = (text: Sentence, words: Translations): string =>
   formatSentence(text, words).replace(/(?<![.?!]["']?)$/, '.');
 
-/** Returns a cause and its place as prose. The place of a corrected command is obvious. */
-export function formatCause({ text, where, fix }: Cause, words: Translations): string {
+/** Returns a cause and its place as prose. The place of a corrected command or of a missing `-n` is obvious. */
+export function formatCause({ text, where, fix, namespaces }: Cause, words: Translations): string {
   const params = { text: formatFullSentence(text, words), where: formatWhere(where, words) };
-  return printable(fix ? params.text : words.format('why.hints.cause', params));
+  return printable(fix || namespaces ? params.text : words.format('why.hints.cause', params));
 }

@@ -1,5 +1,7 @@
 // Finds a command or a script that lacks `-n`, by repeating the user's own work with the namespace that the task states.
+import { workHostOf } from '#cluster/state.ts';
 import { slipSentence } from '../../labs/slips.ts';
+import { candidateHome } from '../../runner/userFiles.ts';
 import { hasError, listWrites } from '../blame/attempts.ts';
 import type { BlameContext } from '../blame/index.ts';
 import { findWriter } from '../blame/writers.ts';
@@ -44,11 +46,12 @@ function describeSlip(
   };
 }
 
-function proveGain(verifier: Verifier, repetition: Repetition, correctedLine: string): Gain | undefined {
+function proveGain(verifier: Verifier, repetition: Repetition): Gain | undefined {
   const { state, edits, corrected, typed } = repetition;
   const gain = verifier.replay(state, edits, corrected);
   // A command that fails with the namespace has only done no harm.
-  if (gain.remaining >= verifier.failed.length || gain.failedLines.includes(correctedLine)) return undefined;
+  const hasFailed = gain.failedLines.some((line) => line === corrected.find(({ namespace }) => namespace));
+  if (gain.remaining >= verifier.failed.length || hasFailed) return undefined;
 
   // The lines may gain a check only because they run again.
   return gain.remaining < verifier.replay(state, edits, typed).remaining ? gain : undefined;
@@ -60,8 +63,7 @@ function findCulprit(verifier: Verifier, context: BlameContext, wanted: string):
   for (const step of listSuspects(context, wanted))
     for (const propose of [proposeRepetition, proposeReplay]) {
       const repetition = propose(context, step, wanted);
-      const gain =
-        repetition && tryWithinBudget(() => proveGain(verifier, repetition, addNamespace(step.line, wanted)));
+      const gain = repetition && tryWithinBudget(() => proveGain(verifier, repetition));
       if (gain && (!best || gain.remaining < best.remaining)) best = { ...gain, step };
       if (best?.remaining === 0) return best;
     }
@@ -89,8 +91,15 @@ function explainCommand(verifier: Verifier, context: BlameContext, wanted: strin
         ? phrase('origin.noNamespace', { step: nameStep(step), subject: where, wanted })
         : phrase('origin.unscoped', { step: nameStep(step), wanted }),
     ],
-    typeRepair: () =>
-      corrected.length > 0 ? createTypist(verifier).proveTyped(corrected.map((command) => ({ command }))) : undefined,
+    typeRepair: () => {
+      // A line that hides kubectl behind an alias cannot be rewritten, so it has no repair of its own.
+      if (corrected.length === 0 || addNamespace(step.line, wanted) === step.line) return undefined;
+      const draft = corrected.map(({ line }) => ({ command: line }));
+      // The user's variables are still set, but a hint's commands must work in the home directory of the work host.
+      const { shell } = step;
+      const isAtHome = shell?.host === workHostOf(verifier.state).name && shell.cwd === candidateHome;
+      return createTypist(verifier).proveTyped(draft, isAtHome ? shell : undefined);
+    },
   };
 }
 

@@ -20,7 +20,7 @@ import { objectsOf, parseObjectId, toWritten } from '../compare/objects.ts';
 import { applyValues, listScalars, valueAt } from '../compare/values.ts';
 import { findFile } from '../files.ts';
 import { omitDefaults } from '../repair/defaults.ts';
-import { forkCluster, openShell } from '../scripts.ts';
+import { forkCluster, type RepeatedLine, repeatLines } from '../scripts.ts';
 import { compareWith } from '../search/comparison.ts';
 import { listReaders } from '../search/restarts.ts';
 import { applyEdits, listFailures } from '../trial.ts';
@@ -65,17 +65,17 @@ function listMoves({ task, work, comparison }: BlameContext, results: readonly C
   });
 }
 
-/** Returns the lines that run a step as it was meant. Another failure may have followed from a slip, so it is only repeated. */
-function listRepetition({ task }: BlameContext, step: WorkStep): string[] {
+/** Returns the line that runs a step as it was meant. Another failure may have followed from a slip, so it is only repeated. */
+function listRepetition({ task }: BlameContext, step: WorkStep): RepeatedLine[] {
+  const { shell } = step;
   const line = step.line.replace(/ --dry-run(=\w+)?/g, '');
   const namespaces = findOtherNamespace(task, step);
   const hasWritten = step.effects?.writes.some(({ outcome }) => outcome === 'accepted');
-  if (!namespaces) return isPlainDryRun(step) ? [line] : hasError(step) && !hasWritten ? [step.line] : [];
+  if (!namespaces) return isPlainDryRun(step) ? [{ line, shell }] : hasError(step) && !hasWritten ? [step] : [];
 
   const { found, wanted } = namespaces;
-  const setNamespace = (name: string): string => `kubectl config set-context --current --namespace=${name}`;
   const flag = new RegExp(`(?<= (-n[ =]?|--namespace[ =]))${asWholeValue(found)}`, 'g');
-  return [setNamespace(wanted), step.line.replace(flag, wanted), setNamespace('default')];
+  return [{ line: step.line.replace(flag, wanted), shell, namespace: wanted }];
 }
 
 /** Whether the user has written the value of an edit. In a new object, it can also come from a generator or a default. */
@@ -112,14 +112,14 @@ function listCorrections(context: BlameContext, state: ClusterState, results: re
 function applyWithRestarts(
   state: ClusterState,
   edits: readonly Difference[],
-  lines: readonly string[] = [],
+  lines: readonly RepeatedLine[] = [],
 ): ClusterState {
   if (edits.length + lines.length === 0) return state;
 
   const readers = edits.flatMap((edit) => listReaders(state, edit));
   const restarts = readers.filter((one, i) => readers.findIndex((other) => isSameSubject(one, other)) === i);
   const { cluster } = applyEdits(state, [...new Set(edits), ...restarts]);
-  lines.forEach(openShell(cluster));
+  lines.forEach(repeatLines(cluster));
   cluster.advance(cluster.now + settleTime);
   return cluster.state;
 }
@@ -145,7 +145,11 @@ export function measureSlipGain(
 
   const { edits = [], lines = [], gain = 0 } = correction;
   const repeated = attempts.unresolved.flatMap((step) => listRepetition(context, step));
-  const moved = applyWithRestarts(work.state, [...listMoves(context, open), ...edits], [...lines, ...repeated]);
+  const moved = applyWithRestarts(
+    work.state,
+    [...listMoves(context, open), ...edits],
+    [...lines.map((line) => ({ line })), ...repeated],
+  );
   const correct = (state: ClusterState): ClusterState =>
     applyWithRestarts(state, listCorrections(context, state, open));
   const once = correct(moved);

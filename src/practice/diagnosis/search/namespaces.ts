@@ -13,7 +13,8 @@ import { toPlace } from '../blame/writers.ts';
 import type { Difference } from '../compare/difference.ts';
 import { objectsOf, parseObjectId } from '../compare/objects.ts';
 import { findFile } from '../files.ts';
-import { isShellSetup, selectEffectiveLines } from '../lines.ts';
+import { selectEffectiveLines } from '../lines.ts';
+import type { RepeatedLine } from '../scripts.ts';
 import type { WorkStep } from '../types.ts';
 import { prepares } from './preparation.ts';
 
@@ -21,8 +22,8 @@ import { prepares } from './preparation.ts';
 export interface Repetition {
   state: ClusterState;
   edits: readonly Difference[];
-  corrected: readonly string[];
-  typed: readonly string[];
+  corrected: readonly RepeatedLine[];
+  typed: readonly RepeatedLine[];
 }
 
 const maxSuspects = 3;
@@ -64,9 +65,6 @@ export function addNamespace(script: string, namespace: string): string {
 
 const isUnscopedRun = ({ argv }: ProgramRun): boolean => isClientName(argv[0] ?? '') && lacksNamespace(argv);
 
-/** Whether a step sets a variable or defines a function. */
-const isAssignment = ({ line }: WorkStep): boolean => /^\w+(=| ?\(\))/.test(line);
-
 /** Whether a step may be about an object of that namespace, and not only about a node or the user's own test Pod. */
 function aimsAt({ work, comparison }: BlameContext, { effects }: WorkStep, wanted: string): boolean {
   const written = comparison.reference.steps.flatMap((step) => step.effects?.writes ?? []);
@@ -84,7 +82,8 @@ function aimsAt({ work, comparison }: BlameContext, { effects }: WorkStep, wante
 /** A manifest or the current context can also have supplied the namespace, which the requests show. */
 function mayLackNamespace(context: BlameContext, step: WorkStep, wanted: string): boolean {
   const { programs = [], writes = [], filesWritten = [] } = step.effects ?? {};
-  const hasResult = isAttempt(step) || filesWritten.length > 0 || isAssignment(step);
+  const { steps } = context.work;
+  const hasResult = isAttempt(step) || filesWritten.length > 0 || prepares(step, steps.slice(steps.indexOf(step) + 1));
   const isMeant = ({ namespace }: ObjectTarget): boolean =>
     !namespace || (namespace !== 'default' && statesValue(context.task.lab, namespace));
   const isInPlace = writes.length > 0 && writes.every(isMeant);
@@ -94,12 +93,12 @@ function mayLackNamespace(context: BlameContext, step: WorkStep, wanted: string)
 /** Returns the latest steps that may have run in another namespace, the last one first. */
 export const listSuspects = (context: BlameContext, wanted: string): WorkStep[] =>
   context.work.steps
-    .filter((step) => mayLackNamespace(context, step, wanted) && addNamespace(step.line, wanted) !== step.line)
+    .filter((step) => mayLackNamespace(context, step, wanted))
     .slice(-maxSuspects)
     .reverse();
 
 /** An object that a step has created in another namespace can be in the way, as an Ingress with the same host is. */
-function listDeletions({ task, work }: BlameContext, { effects }: WorkStep, wanted: string): string[] {
+function listDeletions({ task, work }: BlameContext, { effects }: WorkStep, wanted: string): RepeatedLine[] {
   return [...objectsOf(work.state).keys()]
     .filter((id) => !objectsOf(task.start).has(id))
     .map(parseObjectId)
@@ -108,7 +107,9 @@ function listDeletions({ task, work }: BlameContext, { effects }: WorkStep, want
         (each) => namespace !== wanted && each.namespace === namespace && each.kind === kind && each.name === name,
       ),
     )
-    .map(({ kind, name, namespace }) => `kubectl delete ${kind.toLowerCase()} ${quoteWord(name)} -n ${namespace}`);
+    .map(({ kind, name, namespace }) => ({
+      line: `kubectl delete ${kind.toLowerCase()} ${quoteWord(name)} -n ${namespace}`,
+    }));
 }
 
 /** Whether the user has done the same thing again, so that the step no longer matters by itself. */
@@ -120,19 +121,12 @@ function isRedone({ attempts }: BlameContext, step: WorkStep, later: readonly Wo
   return isRepeated || attempts.isSuperseded(step) || later.some(overwrites);
 }
 
-/** Files are still there, but a new shell lacks the user's variables. */
-function addAssignments({ work }: BlameContext, chosen: readonly WorkStep[]): WorkStep[] {
-  const steps: WorkStep[] = [];
-  for (const step of work.steps.toReversed())
-    if (chosen.includes(step) || (isAssignment(step) && prepares(step, steps))) steps.unshift(step);
-  return steps;
-}
-
 /** Corrects the step, and the later ones that have the same mistake. */
-function correctSteps(context: BlameContext, step: WorkStep, wanted: string): (each: WorkStep) => string {
+function correctSteps(context: BlameContext, step: WorkStep, wanted: string): (each: WorkStep) => RepeatedLine {
   const { steps } = context.work;
   const affected = steps.slice(steps.indexOf(step)).filter((each) => mayLackNamespace(context, each, wanted));
-  return (each) => (affected.includes(each) ? addNamespace(each.line, wanted) : each.line);
+  return (each) =>
+    affected.includes(each) ? { line: addNamespace(each.line, wanted), shell: each.shell, namespace: wanted } : each;
 }
 
 /** Proposes the step together with the commands that use its result. */
@@ -144,18 +138,17 @@ export function proposeRepetition(
   const later = context.work.steps.slice(context.work.steps.indexOf(step) + 1);
   if (isRedone(context, step, later)) return undefined;
 
-  const dependent = [step];
+  const steps = [step];
   for (const each of later)
-    if (each.kind === 'command' && dependent.some((earlier) => prepares(earlier, [each]))) dependent.push(each);
+    if (each.kind === 'command' && steps.some((earlier) => prepares(earlier, [each]))) steps.push(each);
 
-  const steps = addAssignments(context, dependent);
   const deletions = listDeletions(context, step, wanted);
   return {
     steps,
     state: context.work.state,
     edits: [],
     corrected: [...deletions, ...steps.map(correctSteps(context, step, wanted))],
-    typed: [...deletions, ...steps.map(({ line }) => line)],
+    typed: [...deletions, ...steps],
   };
 }
 
@@ -182,19 +175,16 @@ export function proposeReplay(context: BlameContext, step: WorkStep, wanted: str
       }),
     );
 
-  const setup = work.steps.slice(0, index).flatMap(({ line }) => (isShellSetup(line) ? line : []));
   const effective = selectEffectiveLines(later.map(({ line }) => line));
   const commands = later.filter((each) => each === step || (each.kind === 'command' && effective.has(each.line)));
   const pauseBefore = ({ at }: WorkStep, i: number): string =>
     `sleep ${Math.min(maxPause, Math.round(Math.abs(at - (commands[i - 1]?.at ?? at)) / 1000))}`;
-  const listLines = (lineOf: (each: WorkStep) => string): string[] => [
-    ...setup,
-    ...commands.flatMap((each, i) => [pauseBefore(each, i), lineOf(each)]),
-  ];
+  const listLines = (lineOf: (each: WorkStep) => RepeatedLine): RepeatedLine[] =>
+    commands.flatMap((each, i) => [{ line: pauseBefore(each, i) }, lineOf(each)]);
   return {
     state,
     edits,
     corrected: listLines(correctSteps(context, step, wanted)),
-    typed: listLines(({ line }) => line),
+    typed: listLines((each) => each),
   };
 }

@@ -230,7 +230,10 @@ export function describeOrigin(
       return edit ? [describeMisplaced(view, narrowToEdit(origin.step, origin.actual), origin.actual, edit)] : [];
     case 'failed': {
       const namespaces = findOtherNamespace(view.task, origin.step);
-      return [describeFailure(origin.step), ...(namespaces ? [phrase('origin.namespace', namespaces)] : [])];
+      const failure = describeFailure(origin.step);
+      // The cause names the first namespace that has such an object, which may not be the task's.
+      if (!namespaces || namespaces.wanted === failure.cause?.namespaces?.actual[0]) return [failure];
+      return [{ ...failure, cause: undefined }, phrase('origin.namespace', namespaces)];
     }
     case 'dryRun':
       return [phrase('origin.dryRun', { step: nameStep(narrowToWriter(origin.step, hasDryRunFlag)) })];

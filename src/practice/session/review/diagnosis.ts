@@ -51,9 +51,10 @@ function listWorkSteps(attempt: RecordedAttempt, state: ClusterState): WorkStep[
   const states = new Map<number, ClusterState | undefined>();
   const causes = new Map<number, Cause | undefined>();
   const clock = createAttemptClock(timeline, attempt.record.header.exam !== undefined);
-  return timeline.steps.map(({ kind, line, inputs, end, change, at, effects }, i) => ({
+  return timeline.steps.map(({ kind, line, shell, inputs, end, change, at, effects }, i) => ({
     kind: kind === 'save' || kind === 'files' ? 'save' : 'command',
     line,
+    shell,
     input: inputs.map(({ text }) => text).join('\n'),
     hasFailed: isFailureStatus(end?.status ?? null),
     at: clock(at),

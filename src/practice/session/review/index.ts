@@ -3,7 +3,13 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { type Instant, runCancelable } from '#lib/sim/index.ts';
 import { reduceToFailure, withoutAnswer } from '../../diagnosis/phrases.ts';
-import type { CheckDiagnosis, DiagnosedScore, Diagnosis, DiagnosisResult, StandingChanges } from '../../diagnosis/types.ts';
+import type {
+  CheckDiagnosis,
+  DiagnosedScore,
+  Diagnosis,
+  DiagnosisResult,
+  StandingChanges,
+} from '../../diagnosis/types.ts';
 import type { CheckResult, Lab, LabScore } from '../../labs/index.ts';
 import {
   createEmptyProgress,

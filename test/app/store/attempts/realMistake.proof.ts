@@ -170,6 +170,21 @@ describe('a missing -n', () => {
     ['a command after an unrelated variable', replicas, ['do=--dry-run=client', scale(0), unscoped(scale(3))]],
     ['a command on another host, without quotes', replicas, [scale(0), `ssh controlplane ${unscoped(scale(3))}`]],
     ['a command on another host', replicas, [scale(0), `ssh controlplane '${unscoped(scale(3))}'`]],
+    [
+      'an alias',
+      count,
+      ['shopt -s expand_aliases', "alias kg='kubectl get'", unscoped(count[1]).replace('kubectl get', 'kg')],
+    ],
+    [
+      'a function',
+      replicas,
+      ['ks() { kubectl scale "$@"; }', scale(0), unscoped(scale(3)).replace('kubectl scale', 'ks')],
+    ],
+    [
+      'a command in another directory',
+      count,
+      ['cd /tmp', unscoped(count[1]).replace('answer.txt', '../home/candidate/answer.txt')],
+    ],
     ['the export of a manifest', doubled, exportToFile.map(unscoped)],
     ['a query of Events', events, [unscoped(events[1])]],
     ['a Role with a name of the user', reader, [unscoped(createRole('mine')), bindRole('mine')]],
@@ -204,6 +219,13 @@ describe('a missing -n', () => {
 
   it('costs all its points as a slip if the failed command has a variable', async () => {
     const { slips, listLosses } = await submitIn(replicas, `count=$(${readPrice})`, unscoped(scale('$count')));
+
+    expect([slips, listLosses()]).toEqual([['namespace 100'], []]);
+  });
+
+  it('costs all its points as a slip if the failed command is an alias', async () => {
+    const alias = ['shopt -s expand_aliases', "alias ks='kubectl scale'"];
+    const { slips, listLosses } = await submitIn(replicas, ...alias, unscoped(scale(3)).replace('kubectl scale', 'ks'));
 
     expect([slips, listLosses()]).toEqual([['namespace 100'], []]);
   });
