@@ -148,6 +148,8 @@ lesson:
   peerNamespace: Without a `namespaceSelector`, a `podSelector` matches only Pods in the policy's own namespace.
   newline: '`echo` adds a newline, which becomes part of the value. Use `echo -n`, or `--from-literal`.'
   encodedTwice: '`--from-literal` and `stringData` take plain text, and encode it themselves.'
+  chartVersion: Without `--version`, Helm takes the newest chart. That flag names the chart's version, not the application's, and `helm search repo --versions` lists both.
+  header: kubectl prints a header line above a table, also with `-o custom-columns`, unless you add `--no-headers`.
   helmValues: With `--set` or `-f`, `helm upgrade` drops the earlier values unless you add `--reuse-values`.
   helmHistory: '`helm uninstall` also deletes the history of a release, unless you add `--keep-history`.'
   memoryUnit: '`Mi` and `Gi` are powers of 1024, `M` and `G` are powers of 1000, and `m` is a thousandth of a byte.'

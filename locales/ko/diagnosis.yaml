@@ -145,6 +145,8 @@ lesson:
   peerNamespace: '`namespaceSelector`가 없으면 `podSelector`는 정책과 같은 네임스페이스의 파드만 선택합니다.'
   newline: '`echo`가 붙이는 줄 바꿈도 값에 포함됩니다. `echo -n`이나 `--from-literal`을 사용하세요.'
   encodedTwice: '`--from-literal`과 `stringData`에는 평문을 넣습니다. 인코딩은 자동으로 됩니다.'
+  chartVersion: '`--version`이 없으면 Helm은 최신 차트를 사용합니다. 이 플래그에는 애플리케이션이 아닌 차트의 버전을 지정하며, `helm search repo --versions`로 두 버전을 모두 볼 수 있습니다.'
+  header: kubectl은 `--no-headers`가 없으면 표 위에 헤더 줄을 출력합니다. `-o custom-columns`를 써도 마찬가지입니다.
   helmValues: '`helm upgrade`에 `--set`이나 `-f`를 쓸 때 `--reuse-values`가 없으면 이전 값이 사라집니다.'
   helmHistory: '`helm uninstall`은 `--keep-history`가 없으면 릴리스의 이력도 삭제합니다.'
   memoryUnit: '`Mi`와 `Gi`는 1024 단위, `M`과 `G`는 1000 단위이며, `m`은 1000분의 1바이트입니다.'

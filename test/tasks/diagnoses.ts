@@ -26,6 +26,8 @@ export const tasksDiagnosedInCi: readonly string[] = [
   'gen-packaging/discovery',
   // Only a command that needs `-n` is blamed for lacking it.
   'ca-helm-template-no-crds',
+  // A release is corrected with `helm upgrade`, and finished commands are left out.
+  'gen-packaging/install',
 ];
 
 export const diagnosisPathOf = (id: string): string => join(import.meta.dirname, 'diagnoses', `${id}.txt`);

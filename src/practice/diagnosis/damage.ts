@@ -79,9 +79,11 @@ const storageKinds = ['PersistentVolumeClaim', 'PersistentVolume', 'Namespace'];
 
 /** Whether an edit creates or deletes something that holds data, or decides whether a volume outlives its PVC. */
 export function risksData(edit: Difference): boolean {
-  if (edit.type === 'file') return Boolean(edit.mine?.size ?? edit.reference?.size);
+  if (edit.type === 'file') return [edit.mine, edit.reference].some((file) => file?.size ?? file?.directory);
   if (edit.type === 'field') return edit.path.includes('persistentVolumeReclaimPolicy');
-  return edit.type === 'bootstrap' || (edit.type === 'object' && storageKinds.includes(parseObjectId(edit.subject).kind));
+  return (
+    edit.type === 'bootstrap' || (edit.type === 'object' && storageKinds.includes(parseObjectId(edit.subject).kind))
+  );
 }
 
 const listStorage = (state: ClusterState): unknown[] =>

@@ -150,7 +150,8 @@ function createBlameContext(
 function typeRepairOrRetry(task: DiagnosedTask, work: Work, statement: Statement, solution?: ScriptRun): RepairStep[] {
   const { kind, isPermanent, step, typeRepair } = statement;
   const typed = typeRepair?.();
-  if (typed || task.lab.steps || task.lab.incident || !(isPermanent || step || kind === 'mistake')) return listRepairSteps(typed);
+  if (typed || task.lab.steps || task.lab.incident || !(isPermanent || step || kind === 'mistake'))
+    return listRepairSteps(typed);
 
   return listRepairSteps(adviseRetry(task, work, step, solution));
 }

@@ -2,12 +2,20 @@
 // @module-tag nightly
 import { expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
-import { forkCluster, splitScript } from '#practice/diagnosis/scripts.ts';
+import { findStandingChanges } from '#practice/diagnosis/explain/standingChanges.ts';
+import { forkCluster, recordLines, splitScript } from '#practice/diagnosis/scripts.ts';
 import { countPoints, listFailures } from '#practice/diagnosis/trial.ts';
 import { scoreFindings } from '#practice/labs/grade.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { expectMasked } from '../../masks.ts';
-import { createIncident, createIncidentWith, getFault, grade, prepareIncident } from '../labs/incidents/proof.ts';
+import {
+  createIncident,
+  createIncidentWith,
+  drawValuesOf,
+  getFault,
+  grade,
+  prepareIncident,
+} from '../labs/incidents/proof.ts';
 import { formatDiagnosis, ScriptedTask } from './scripts.ts';
 
 function diagnoseIncident(fault: string, script: string): string {
@@ -50,6 +58,17 @@ it('names a second wrong value that only new Pods show', () => {
   expectMasked(
     diagnoseSeed(622755, `kubectl patch limitrange cpu -n bookshop --type=json -p '${patch}'`),
   ).toMatchSnapshot();
+});
+
+it('undoes a traced value, and lists the changes that still stand', () => {
+  const lab = createIncidentWith('database-password');
+  const { front } = drawValuesOf(getFault('database-password'));
+  const patch = '[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 81}]';
+  const scripted = new ScriptedTask(lab, prepareIncident(lab));
+  const work = recordLines(scripted.task, [`kubectl patch svc ${front} -n ${lab.namespace} --type=json -p '${patch}'`]);
+  const { diagnosis = expect.unreachable() } = scripted.diagnoseWork(work);
+  const listed = { ...diagnosis, ...findStandingChanges(scripted.task, work) };
+  expectMasked([diagnosis, listed].map(formatDiagnosis).join('\n')).toMatchSnapshot();
 });
 
 it('says that a repair is only partial', () => {

@@ -597,3 +597,17 @@ a variable from before the correction of its ConfigMap:
     kubectl -n patisserie patch deploy baker -p '{"spec":{"template":{"spec":{"volumes":[{"name":"my-config","configMap":{"name":"oven"}},{"name":"my-secret","secret":{"secretName":"pantry","defaultMode":288}}],"containers":[{"name":"baker","env":[{"name":"FAN","valueFrom":{"configMapKeyRef":{"name":"oven","key":"fan"}}}],"volumeMounts":[{"name":"my-config","mountPath":"/etc/oven","readOnly":true},{"name":"my-secret","mountPath":"/etc/pantry","readOnly":true}]}]}}}}'
     sleep 45
     kubectl -n patisserie patch cm oven -p '{"data":{"fan":"full"}}'
+
+a wrong version of a chart:
+  lab: gen-packaging-2-442542
+  script: install-latest.sh
+
+an upgrade without the restart and the holds:
+  lab: ca-upgrade-control-plane
+  script: |
+    ssh controlplane sudo sed -i s/1.36/1.37/ /etc/apt/sources.list.d/kubernetes.list
+    ssh controlplane 'sudo apt-get update; sudo apt-mark unhold kubeadm kubelet kubectl'
+    ssh controlplane "sudo apt-get install -y kubeadm='1.37.2-*'; sudo apt-mark hold kubeadm; sudo kubeadm upgrade apply -y v1.37.2"
+    kubectl drain controlplane --ignore-daemonsets --delete-emptydir-data
+    ssh controlplane "sudo apt-get install -y kubectl='1.37.2-*' kubelet='1.37.2-*'"
+    kubectl uncordon controlplane

@@ -208,6 +208,19 @@ answer from a namespace:
       count=$(kubectl get configmaps --no-headers | wc -l)
       echo $count > answer.txt
 
+table:
+  solution: kubectl get namespaces -o custom-columns=NAME:.metadata.name --no-headers > answer.txt
+  mistakes:
+    a header: [--no-headers, '']
+
+namesakes:
+  task: Label the one in `kube-system`.
+  prepare: [kubectl create configmap web -n kube-public, kubectl create configmap web -n kube-system]
+  solution: kubectl label configmap web -n kube-system tier=front team=sales
+  read: kubectl get configmap web -n kube-system -o jsonpath={.metadata.labels}
+  mistakes:
+    no namespace: [-n kube-system, '']
+
 script for a namespace:
   task: Write a command that lists the ConfigMaps in `kube-system`.
   solution: echo 'kubectl -n kube-system get configmaps' > answer.txt
@@ -319,6 +332,14 @@ Helm:
   read: helm get values web
   mistakes:
     no earlier values: [--reuse-values, '']
+
+chart:
+  solution: |
+    helm repo add lab http://charts.lab:8080
+    helm install web lab/postcard --version 1.3.2 --set replicaCount=0
+  read: helm list | grep -o 'postcard-[0-9.]*'
+  mistakes:
+    no version: [--version 1.3.2, '']
 
 Helm history:
   prepare:

@@ -85,6 +85,7 @@ function explainChange(
       ...conclusion,
       ...(lesson ? [lesson] : []),
     ],
+    lesson,
     evidence: findEvidence(verifier.state, edit),
   };
 }

@@ -34,6 +34,7 @@ import { hidesCauseOf } from '../hidden.ts';
 import { type GradedState, hasFreeName, mayName } from '../inputs.ts';
 import { createTypist, typeRepair } from '../repair/index.ts';
 import { findOwnManifest } from '../repair/ownManifest.ts';
+import { omitFinished, proposeUpgrade } from '../repair/remainingWork.ts';
 import { isWrittenByTool, listLines, listNecessaryChanges, type Repair } from '../search/commands.ts';
 import { addTypes } from '../search/edits.ts';
 import { addPreparation } from '../search/preparation.ts';
@@ -170,8 +171,25 @@ const isRescale = (edit: Difference): boolean => isRestart(edit) && edit.method 
 export function typeProvenRepair(
   verifier: Verifier,
   context: BlameContext,
-  { proof, commands }: Repair,
+  repair: Repair,
   traced: readonly TracedEdit[] = [],
+): TypedRepair | undefined {
+  const { proof } = repair;
+  const commands = omitFinished(createTypist(verifier), context, repair);
+  const { script, commands: upgrades = [] } = proposeUpgrade(context, { proof, commands }) ?? {};
+  const upgraded =
+    script && typeRepair(verifier, { ...context, script, recreated: [] }, { groups: [], commands: upgrades });
+  if (upgraded && upgraded.remaining <= proof.remaining) return upgraded;
+
+  const reduced = commands.length < repair.commands.length && typeEdits(verifier, context, { proof, commands }, traced);
+  return reduced && reduced.remaining <= proof.remaining ? reduced : typeEdits(verifier, context, repair, traced);
+}
+
+function typeEdits(
+  verifier: Verifier,
+  context: BlameContext,
+  { proof, commands }: Repair,
+  traced: readonly TracedEdit[],
 ): TypedRepair | undefined {
   const { comparison } = context;
   const groups = groupEdits(traced, addTypes(proof.edits, comparison));
@@ -382,7 +400,7 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   const concept = verifier.budget.isSpent
     ? undefined
     : findConcept(context, first.necessary.edit, origin, repair.proof.edits);
-  const lesson = concept === undefined && isOwnPlace(edit, origin) && findLesson(edit, origin);
+  const lesson = isOwnPlace(edit, origin) ? findLesson(edit, origin) : undefined;
   const others = isWrong ? listOtherMistakes(verifier, repair, traced) : [];
   const isEvident = origin.kind === 'wrote' || origin.kind === 'misplaced';
   return {
@@ -392,8 +410,9 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
       ...(linked.kind === 'untouched' && !isHidden ? [next] : []),
       ...(describeMergedRule(verifier, first.necessary, repair.proof.edits, origin) ??
         describeEdit(verifier, traced, origin)),
-      ...(lesson ? [lesson] : []),
+      ...(lesson && concept === undefined ? [lesson] : []),
     ],
+    lesson,
     concept,
     others: others.length,
     ...measure(),

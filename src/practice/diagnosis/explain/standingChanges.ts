@@ -1,5 +1,6 @@
 // The last resort of an incident's hints: the user's changes that the solution does without, and how to undo them.
 import { workHostOf } from '#cluster/state.ts';
+import { listStoredObjects } from '#cluster/storedObjects.ts';
 import { fnv32, runCancelable, WorkBudget } from '#lib/sim/index.ts';
 import { traceWriter } from '../blame/index.ts';
 import { type Difference, signatureOf } from '../compare/difference.ts';
@@ -10,7 +11,6 @@ import { phrase } from '../phrases.ts';
 import { listRepairSteps, typeUndoing } from '../repair/index.ts';
 import { selectNeedless } from '../search/faults.ts';
 import { addReaders } from '../search/restarts.ts';
-import { findLesson } from '../text/lessons.ts';
 import { describeOrigin } from '../text/origins.ts';
 import { describeState } from '../text/states.ts';
 import { applyEdits } from '../trial.ts';
@@ -20,6 +20,13 @@ import { groupChanges, listChanges } from './ownChanges.ts';
 
 const maxGroups = 4;
 const maxChangesOfGroup = 3;
+
+/** A provisioner or a Pod has written such a file, even if it appeared during a command of the user's. */
+const isInVolume = ({ state }: Work, { host, subject }: Difference): boolean =>
+  host !== undefined &&
+  listStoredObjects(state, 'PersistentVolume').some(({ spec }) =>
+    `${subject}/`.startsWith(`${(spec.hostPath ?? spec.local)?.path}/`),
+  );
 
 function reopensFault({ task: { lab }, state }: Verifier, changes: readonly Difference[]): boolean {
   const { cluster } = applyEdits(state, addReaders(state, changes));
@@ -32,8 +39,7 @@ function describeGroup(verifier: Verifier, work: Work, group: readonly Differenc
   const states = shown.map((change) => phrase('verdict.none', { state: describeState(verifier, change) }));
   const last = shown.at(-1);
   const origin = last && traceWriter(work, last);
-  const lesson = origin && findLesson(last, origin);
-  return [...states, ...(origin ? describeOrigin(verifier, origin, last) : []), ...(lesson ? [lesson] : [])];
+  return [...states, ...(origin ? describeOrigin(verifier, origin, last) : [])];
 }
 
 /** Undoes all groups, or else the first that can be undone alone. */
@@ -45,11 +51,12 @@ function undoGroups(verifier: Verifier, work: Work, groups: readonly Difference[
   return undefined;
 }
 
-/** Slow. Call it only if no fault is open, because a change that hides none may otherwise look like a workaround. */
+/** Slow. Call it only if no fault is open, because it tells a workaround by the fault that its undoing reopens. */
 export const findStandingChanges = (task: DiagnosedTask, work: Work): StandingChanges | undefined =>
   runCancelable(() => {
     const verifier = Verifier.of(task, work.state, new WorkBudget(Number.POSITIVE_INFINITY));
-    const all = groupChanges(work, selectNeedless(task, work.state, listChanges(verifier, work)));
+    const changes = listChanges(verifier, work).filter((change) => !isInVolume(work, change));
+    const all = groupChanges(work, selectNeedless(task, work.state, changes));
     const risky = all.filter((group) => group.some(risksData));
     const groups = subtract(all, risky).slice(0, maxGroups);
     if (all.length === 0) return undefined;

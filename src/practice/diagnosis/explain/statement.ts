@@ -2,14 +2,17 @@
 import type { Difference } from '../compare/difference.ts';
 import type { ProvenRetry } from '../repair/retry.ts';
 import type { ScriptStep } from '../scripts.ts';
-import type { Diagnosis, WorkStep } from '../types.ts';
+import type { Diagnosis, Phrase, WorkStep } from '../types.ts';
 import type { TypedRepair, TypedUndoing } from '../verifier.ts';
 import type { UnstatedAnswer } from './gaps.ts';
 
 export interface Statement
   extends Pick<Diagnosis, 'kind' | 'key' | 'where' | 'what'>,
     Partial<
-      Pick<Diagnosis, 'isHidden' | 'isTraced' | 'lacksOnlyAnswers' | 'subjects' | 'others' | 'unexplained' | 'concept' | 'evidence'>
+      Pick<
+        Diagnosis,
+        'isHidden' | 'isTraced' | 'lacksOnlyAnswers' | 'subjects' | 'others' | 'unexplained' | 'concept' | 'evidence'
+      >
     > {
   /** The first command that `what` names. */
   step?: WorkStep | undefined;
@@ -18,6 +21,8 @@ export interface Statement
   slip?: Diagnosis['slip'];
   /** Set if the task does not state the answer. There is no `slip` then. */
   unstated?: UnstatedAnswer | undefined;
+  /** The rule behind the mistake, if `text/lessons.ts` has one. */
+  lesson?: Phrase | undefined;
   /** The commands of the solution that the repair runs. */
   commands?: readonly ScriptStep[];
   gain?: Diagnosis['gain'];

@@ -71,10 +71,10 @@ export class RepairDraft {
   ) {}
 
   private borrow(commands: readonly ScriptStep[], isVerbatim = this.style === 'literal'): Draft {
-    const { task, script } = this.context;
+    const { task, work, script } = this.context;
     const added = commands.filter((step) => !this.borrowed.has(step));
     for (const step of added) this.borrowed.add(step);
-    return script && added.length > 0 ? draftCommands(task, script, added, isVerbatim) : [];
+    return script && added.length > 0 ? draftCommands(task, script, work.state, added, isVerbatim) : [];
   }
 
   /** Corrects the user's manifest, so that applying it again does not bring the mistake back. */

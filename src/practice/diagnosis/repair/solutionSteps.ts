@@ -5,7 +5,7 @@ import { deriveWalkthrough } from '../../walkthrough/derive.ts';
 import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import type { WalkthroughAction } from '../../walkthrough/types.ts';
 import { toPlace } from '../blame/writers.ts';
-import { isSameSubject } from '../compare/difference.ts';
+import { isSameSubject, type Place } from '../compare/difference.ts';
 import { findFile } from '../files.ts';
 import { forkCluster, type ScriptRun, type ScriptStep } from '../scripts.ts';
 import { addPreparation, listActions, prepares } from '../search/preparation.ts';
@@ -51,14 +51,26 @@ function toRepairStep(action: WalkthroughAction): RepairStep {
   return { command, ...(edit && { edit }), ...(copied && { copied }) };
 }
 
+/** Whether the user already has the files that a command writes, as after `helm repo add`. */
+function hasResultOf(state: ClusterState, { effects, after }: ScriptStep): boolean {
+  const places = effects?.filesWritten.map((file) => toPlace(state, file)) ?? [];
+  const isSame = (place: Place): boolean => {
+    const text = findFile(after, place)?.text;
+    return text !== undefined && findFile(state, place)?.text === text;
+  };
+  return places.length > 0 && places.every(isSame);
+}
+
 /** With `isVerbatim`, the commands are shown as the script has them. */
 export function draftCommands(
   task: DiagnosedTask,
   script: ScriptRun,
+  present: ClusterState,
   chosen: readonly ScriptStep[],
   isVerbatim: boolean,
 ): Draft {
-  const steps = addPreparation(task, script, chosen);
+  const isNeeded = (step: ScriptStep): boolean => isVerbatim || chosen.includes(step) || !hasResultOf(present, step);
+  const steps = addPreparation(task, script, chosen).filter(isNeeded);
   if (isVerbatim || !steps.some(({ line }) => needsConversion(line)))
     return steps.map(({ line }) => ({ command: line }));
   const lab = {

@@ -3,7 +3,15 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { listStoredObjects } from '#cluster/storedObjects.ts';
 import { groupBy } from '#lib/groupBy.ts';
-import { type Difference, isPart, isSameSubject, type Place, pathOf, type Restart, signatureOf } from '../compare/difference.ts';
+import {
+  type Difference,
+  isPart,
+  isSameSubject,
+  type Place,
+  pathOf,
+  type Restart,
+  signatureOf,
+} from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
 import { objectsOf, parseObjectId } from '../compare/objects.ts';
 import { listScalars, valueAt } from '../compare/values.ts';

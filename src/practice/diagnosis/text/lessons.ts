@@ -2,6 +2,7 @@
 import type { Origin } from '../blame/index.ts';
 import { type Difference, isExtra, isMissing, isRestart, pathOf } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
+import { subtract } from '../compare/values.ts';
 import { isEnablement } from '../files.ts';
 import { phrase } from '../phrases.ts';
 import type { Phrase } from '../types.ts';
@@ -38,6 +39,17 @@ const losesValues = ({ edit, origin }: TrapFacts): boolean =>
   hasArgument(origin, 'upgrade') &&
   !hasArgument(origin, '--reuse-values');
 
+/** Whether the first line that the user's command has saved is the header of a table, which the answer does not have. */
+function hasHeader({ edit, origin }: TrapFacts): boolean {
+  const printsTable = origin.step?.effects?.kubectl.some(({ verb }) => /^(get|top|api-resources)/.test(verb));
+  const lines = edit.type === 'file' ? [edit.mine, edit.reference].map((file) => file?.text.split('\n')) : [];
+  const [own = [], wanted = []] = edit.type === 'lines' && edit.line === 0 ? [edit.mine, edit.reference] : lines;
+  const [first = ''] = subtract(own.slice(0, 1), wanted);
+  return printsTable === true && !hasArgument(origin, '--no-headers') && isHeader(first) && !wanted.some(isHeader);
+}
+
+const isHeader = (line: string): boolean => /^[A-Z][A-Z_-]+(\(\w+\)| |$)[^a-z]*(\(\w+\)[^a-z]*)*$/.test(line);
+
 const followsChangeOf =
   (subject: RegExp) =>
   ({ origin }: TrapFacts): boolean =>
@@ -59,6 +71,10 @@ const traps: Readonly<Record<string, Trap>> = {
   peerNamespace: [/ NetworkPolicy .*\.namespaceSelector$/, isLeftOut],
   newline: [/ Secret data\./, ({ mine, reference }) => mine === JSON.stringify(`${reference}\n`)],
   encodedTwice: [/ Secret data\./, ({ mine, reference }) => mine === Buffer.from(reference).toString('base64')],
+  chartVersion: [
+    /^release /,
+    ({ edit }) => edit.type === 'release' && findReleaseChange(edit)?.path[0] === 'chartVersion',
+  ],
   helmValues: [/^release /, losesValues],
   helmHistory: [
     /^release /,
@@ -93,6 +109,7 @@ const traps: Readonly<Record<string, Trap>> = {
       !edit.subject.startsWith('/etc/kubernetes/'),
   ],
   manifestCopy: [/^file \/etc\/kubernetes\/manifests\//, ({ edit }) => isExtra(edit)],
+  header: [/^(file|lines) /, hasHeader],
   standardError: [
     /^file /,
     ({ edit, origin }) =>

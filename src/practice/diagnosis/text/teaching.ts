@@ -15,7 +15,7 @@ import type { GradedState } from '../inputs.ts';
 import { listOpenChecks, selectPassages } from '../passages.ts';
 import type { ScriptStep } from '../scripts.ts';
 import type { Comparison } from '../search/comparison.ts';
-import type { Diagnosis, KnowledgeGap } from '../types.ts';
+import type { Diagnosis, KnowledgeGap, Phrase } from '../types.ts';
 import { hasValue } from '../words.ts';
 import { findReleaseChange } from './states.ts';
 
@@ -101,12 +101,16 @@ function findGapPassage(
   return findPassageWith([...docs.all.filter(({ id }) => id === own?.page.id), ...docs.related], field) ?? own;
 }
 
-/** A text can also name a field in words, such as the "binding mode" for `volumeBindingMode`. */
+/**
+ * A name that is also an English word, such as `to`, counts only as code. A longer one can be spelled out, such as the
+ * "binding mode" for `volumeBindingMode`.
+ */
 function namesTerm(text: string, term: string): boolean {
+  const searched = /^[a-zA-Z][a-z]*$/.test(term) ? (text.match(/`[^`]+`/g)?.join(' ') ?? '') : text;
   const words = term.split(/(?=[A-Z][a-z])/);
   const isSpelledOut =
     words.length > 1 && text.toLowerCase().includes(words.slice(-2).join(' ').toLowerCase().replace(/s$/, ''));
-  return isSpelledOut || new RegExp(`(?<![\\w-])${escapeRegExp(term)}(?![\\w-])`).test(text);
+  return isSpelledOut || new RegExp(`(?<![\\w-])${escapeRegExp(term)}(?![\\w-])`).test(searched);
 }
 
 /** A later sentence may not make sense by itself. */
@@ -126,7 +130,7 @@ function selectRule(
 
 /**
  * The rule has the texts of the task that are about the wrong field. If that is unknown, it has the check's
- * reason and one hint. Whatever has the answer follows later.
+ * reason and one hint. Whatever has the answer follows later. A lesson replaces all texts that do not name the field.
  */
 function describeGap(
   lab: Lab,
@@ -134,11 +138,21 @@ function describeGap(
   { values }: UnstatedAnswer,
   terms: readonly string[],
   finished: readonly string[],
+  lesson: Phrase | undefined,
 ): Omit<KnowledgeGap, 'passage'> {
   const hasNoAnswer = (text: string): boolean => !values.some((value) => hasValue(text, value));
   const reasons = check.why ? [check.why] : [];
   const hints = subtract(listHintsFor(lab, check), [...reasons, ...finished]);
   const texts = [...reasons, ...hints];
+  if (lesson) {
+    const field = terms.slice(0, 1);
+    const rule = selectRule(texts, field, hasNoAnswer);
+    return {
+      rule,
+      lesson,
+      details: subtract(texts, rule).filter((text) => field.some((term) => namesTerm(text, term))),
+    };
+  }
 
   // The reason for a constraint applies to whatever violates it.
   const ofConstraint = check.items?.length === 0 ? reasons.filter(hasNoAnswer) : [];
@@ -186,7 +200,7 @@ export function teach(context: TeachingContext, statement: Statement): Pick<Diag
   return {
     ...ofHints,
     gap: {
-      ...describeGap(task.lab, check, unstated, fields, finished),
+      ...describeGap(task.lab, check, unstated, fields, finished, statement.lesson),
       passage,
       check: check.id,
       ...(mayBeOmission && { mayBeOmission }),

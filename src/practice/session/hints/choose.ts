@@ -25,7 +25,10 @@ export function findHintSteps(context: HintContext): HintSteps | undefined {
   return isHidden ? followHiddenFault(context) : followOpenItems(context);
 }
 
-export type HintReviews = Pick<AttemptReviews, 'mayHaveStarted' | 'diagnoseOpenLab' | 'isChecked' | 'loadOpenStart' | 'findStandingChanges'>;
+export type HintReviews = Pick<
+  AttemptReviews,
+  'mayHaveStarted' | 'diagnoseOpenLab' | 'isChecked' | 'loadOpenStart' | 'findStandingChanges'
+>;
 
 /** Without `words`, and on a real cluster, the hints do not follow the user's work. Returns undefined for those of a step. */
 export function chooseHints(

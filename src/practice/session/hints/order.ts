@@ -22,7 +22,8 @@ function listSteps({ key, way, differs, cause, repair = [], isSlip }: HintSteps,
 
   const isOnlyStep = way.length + third.length === 0;
   const difference: Hint = { topic: 'what', text: '', ids: [`${key} what`], ...cause };
-  const second = cause || news || (differs && isOnlyStep) ? [prependText(differs, difference)] : [];
+  const text = joinParagraphs([news, cause?.text]) || (isOnlyStep && differs);
+  const second = text ? [{ ...difference, text }] : [];
   const first = fitHints(way, maxHints - second.length - third.length);
 
   return [...first, ...second, ...third];

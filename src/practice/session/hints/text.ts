@@ -1,5 +1,6 @@
 // Writes the parts of a hint as Markdown.
 import { printable } from '#lib/formats/printable.ts';
+import { fnv32 } from '#lib/sim/index.ts';
 import { formatDiagnosis, formatPhrase, formatPhrases, phrase } from '../../diagnosis/phrases.ts';
 import type { Diagnosis, RepairStep } from '../../diagnosis/types.ts';
 import type { Translations } from '../../i18n/index.ts';
@@ -18,6 +19,9 @@ export function fence(text: string, language = ''): string {
 
 export const joinParagraphs = (parts: readonly (string | false | undefined)[]): string =>
   parts.filter(Boolean).join('\n\n');
+
+/** The same text can come with another mistake, and is then not shown again. */
+export const identifyText = (text: string): string => `text ${fnv32(text)}`;
 
 export const formatRepairMarkdown = (repair: readonly RepairStep[], words: Translations): string =>
   joinParagraphs(

@@ -39,6 +39,7 @@ export function readIncidentHints(lab: Incident, present: PreparedLabCluster): {
   const reviews = {
     mayHaveStarted: () => true,
     loadOpenStart: () => undefined,
+    findStandingChanges: () => undefined,
     isChecked: () => true,
     diagnoseOpenLab: () => ({ diagnosis: undefined, hasStarted: true, isComplete: true }),
   };

@@ -10,7 +10,7 @@ import type { Diagnosis, DiagnosisResult, Work } from '#practice/diagnosis/types
 import type { CheckResult, Lab } from '#practice/labs/index.ts';
 import type { Opened } from '#practice/progress/index.ts';
 import type { PreparedLabCluster } from '#practice/runner/prepare.ts';
-import { chooseHints } from '#practice/session/hints/choose.ts';
+import { chooseHints, type HintReviews } from '#practice/session/hints/choose.ts';
 import { formatHint } from '#practice/session/hints/text.ts';
 import type { Hint } from '#practice/session/hints/types.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
@@ -26,13 +26,14 @@ export function listHints(
   { state, before }: Pick<PreparedLabCluster, 'state' | 'before'>,
   diagnoseOpenLab?: Diagnoser,
   shown?: Diagnosis,
+  findStandingChanges: HintReviews['findStandingChanges'] = () => undefined,
 ): readonly Hint[] {
   const store = createMemorySessionStore([], initialClusterState, () => state.sim.now, { pages: readPages() });
   store.enter(copyClusterState(state));
   const reviews = {
     mayHaveStarted: () => diagnoseOpenLab !== undefined,
     loadOpenStart: () => undefined,
-    findStandingChanges: () => undefined,
+    findStandingChanges,
     isChecked: () => shown !== undefined,
     diagnoseOpenLab: diagnoseOpenLab ?? (() => expect.unreachable()),
   };

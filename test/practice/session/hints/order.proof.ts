@@ -109,6 +109,46 @@ describe('after a mistake', () => {
     `);
   });
 
+  it('does not repeat the verdict of a check, or a text that came with an earlier mistake', async () => {
+    const fixture = open();
+    const readAfterCheck = async (line: string): Promise<string> => {
+      await fixture.type(line);
+      fixture.session.reviews.addDiagnosis(fixture.session.check());
+      return readHints(fixture);
+    };
+    const withoutMode = `kubectl delete sc archive; ${createClass('reclaimPolicy: Retain')}`;
+
+    expect(`${await readAfterCheck(wrongMode)}\n${await readAfterCheck(withoutMode)}`).toMatchInlineSnapshot(`
+      "1 of 3, rule: The binding mode decides when a volume is created.
+        [Docs > StorageClasses: volumeBindingMode]
+      2 of 3, what: The binding mode decides when a volume is created. Use \`WaitForFirstConsumer\`.
+      3 of 3, repair: (steps)
+      3 of 3, repair: (steps)"
+    `);
+  });
+
+  it('teaches the lesson of a field once, and takes no English word for its name', async () => {
+    const create = (app: string): string =>
+      `kubectl create service clusterip web --tcp=80; kubectl set selector service web app=${app}`;
+    const conditions = [{ that: 'object.spec.selector.app == "shop"', expect: 'the right Pods' }];
+    const why = 'A selector that is too wide sends requests to other Pods.';
+    const fixture = open({
+      task: 'Create the Service `web`.',
+      solution: create('shop'),
+      checks: [{ ...check, why, resource: 'services', namespace: 'default', name: 'web', conditions }],
+      hints: ['Create the Service first.', 'Compare `selector` with the labels of the Pods.'],
+    });
+    await fixture.type(create('other'));
+
+    expect(readHints(fixture)).toMatchInlineSnapshot(`
+      "1 of 3, rule: A Service sends traffic only to Pods that have every label of its selector.
+        Compare \`selector\` with the labels of the Pods.
+        [Docs > StorageClasses]
+      2 of 3, what: Service web in namespace default has \`app: other\` under \`selector\`, which fails the check "The class is right". You set it at 0:00, with \`kubectl set selector service web app=other\`.
+      3 of 3, repair: (steps)"
+    `);
+  });
+
   it('corrects a slip at once', async () => {
     const fixture = open();
     await fixture.type(createClass('reclaimPolicy: Delete, volumeBindingMode: WaitForFirstConsumer'));

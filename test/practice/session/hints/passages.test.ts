@@ -39,6 +39,7 @@ describe('the hints before any work', () => {
     const reviews = {
       mayHaveStarted: () => false,
       loadOpenStart: () => undefined,
+      findStandingChanges: () => undefined,
       isChecked: () => false,
       diagnoseOpenLab: () => expect.unreachable(),
     };

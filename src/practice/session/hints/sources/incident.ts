@@ -68,7 +68,8 @@ function followFailure(context: HintContext, { faults }: IncidentPlan, chain: Fa
   const { fault, isFromSurvey } = chain;
   return context.withState((state) => {
     const mayEndElsewhere = faults.length > 1 || (hasStarted && isFromSurvey);
-    if (fault && mayEndElsewhere && !reachesFault(state, chain, fault)) return followWrittenFault(context, fault, words);
+    if (fault && mayEndElsewhere && !reachesFault(state, chain, fault))
+      return followWrittenFault(context, fault, words);
 
     const hints = describeChain(chain, workHostOf(state).name, words);
     const { key, way, cause } = hints;
@@ -100,7 +101,9 @@ function advise(context: HintContext, failed: CheckResult, message: string): Hin
 function followWorkaround(context: HintContext, failed: CheckResult): HintSteps | undefined {
   const { lab, opened } = context;
   const hidden = context.withState((state) => runCancelable(() => findHiddenFault(state, lab, opened.before, failed)));
-  return hidden && followFault(context, hidden, `workaround ${hidden.id}`, advise(context, failed, 'why.hints.workaround'));
+  return (
+    hidden && followFault(context, hidden, `workaround ${hidden.id}`, advise(context, failed, 'why.hints.workaround'))
+  );
 }
 
 /** If no commands undo the changes, the hints go on with `rest`. */
@@ -131,6 +134,9 @@ function followFailedCheck(context: HintContext, { faults }: IncidentPlan, faile
 /** The list of the user's changes is the last resort, or else a scratch object would displace a better hint. */
 export function followIncident(context: HintContext, plan: IncidentPlan): HintSteps {
   const { lab, results, words } = context;
+  // A distraction is still unhealthy in a solved incident.
+  if (results.length > 0 && results.every(({ passed }) => passed)) return repairedSteps;
+
   const chain = context.withState((state) => findFailureChain(state, lab, results));
   if (chain?.fault) return followFailure(context, plan, chain);
   if (chain) return followStandingChanges(context, () => followFailure(context, plan, chain));
@@ -139,5 +145,7 @@ export function followIncident(context: HintContext, plan: IncidentPlan): HintSt
   const failed = findFirstFailure(context);
   if (visible || !failed) return visible ?? repairedSteps;
 
-  return followWorkaround(context, failed) ?? followStandingChanges(context, () => followFailedCheck(context, plan, failed));
+  return (
+    followWorkaround(context, failed) ?? followStandingChanges(context, () => followFailedCheck(context, plan, failed))
+  );
 }

@@ -1,10 +1,11 @@
 // The hints for a diagnosis of the user's own work, which reveals no hidden fault.
 import { subtract } from '../../../diagnosis/compare/values.ts';
 import { hidesFault } from '../../../diagnosis/hidden.ts';
+import { formatPhrase } from '../../../diagnosis/phrases.ts';
 import type { Diagnosis, KnowledgeGap } from '../../../diagnosis/types.ts';
 import type { Lab } from '../../../labs/index.ts';
 import { findChainHints } from '../chain.ts';
-import { describeDifference, describePlace, joinParagraphs } from '../text.ts';
+import { describeDifference, describePlace, escapeText, identifyText, joinParagraphs } from '../text.ts';
 import type { Hint, HintContext, HintSteps } from '../types.ts';
 import { listOwnHints } from './task.ts';
 
@@ -19,17 +20,23 @@ function needsOwnHints(lab: Lab, { kind, what, repair, slip, needsWay, command: 
 }
 
 /** An observation has no cause of its own, a traced value has only its chain as proof, and a mistake may have no typed repair. */
-export const needsChain = ({ kind, isTraced = false, repair }: Diagnosis): boolean =>
-  kind === 'probable' || isTraced || (kind !== 'irreversible' && repair.every(({ retry }) => retry !== undefined));
+export const needsChain = ({ kind, isTraced, repair }: Diagnosis): boolean =>
+  kind === 'probable' ||
+  isTraced === true ||
+  (kind !== 'irreversible' && repair.every(({ retry }) => retry !== undefined));
 
 /** The user has already read the task, so unfinished work differs from it only if a command has gone wrong. */
 const hasNews = ({ kind, command, what }: Diagnosis): boolean =>
   kind !== 'unfinished' || command !== undefined || what.some(({ role }) => role === 'failure');
 
 /** If the task has no words for the rule, the `place` and the passage show the way. */
-function describeRule({ key }: Diagnosis, { rule, passage }: KnowledgeGap, place: Hint): Hint {
-  const lead: Hint = rule.length > 0 ? { topic: 'rule', text: joinParagraphs(rule) } : place;
-  return { ...lead, passage, ids: [`${key} rule`] };
+function describeRule({ opened, words }: HintContext, { key, what }: Diagnosis, gap: KnowledgeGap, place: Hint): Hint {
+  const { rule, lesson, passage } = gap;
+  const isShown = opened.diagnosisShown === key && what.some((each) => each.key === lesson?.key);
+  const text = joinParagraphs([lesson && !isShown && escapeText(formatPhrase(lesson, words)), ...rule]);
+  if (!text) return { ...place, passage, ids: [`${key} rule`] };
+
+  return { topic: 'rule', text, passage, ids: [lesson ? `${key} rule` : identifyText(text)] };
 }
 
 /** A check that has shown the mistake has named its place too. A command that has failed has left nothing to look at. */
@@ -43,7 +50,7 @@ function listWay(context: HintContext, diagnosis: Diagnosis, own: Hint[], ofChai
   const isToBeFound = hasPlaceToFind(context, diagnosis);
   const place =
     ofChain ?? describePlace(isToBeFound ? diagnosis : { ...diagnosis, evidence: undefined }, context.words);
-  if (diagnosis.gap) return [describeRule(diagnosis, diagnosis.gap, place)];
+  if (diagnosis.gap) return [describeRule(context, diagnosis, diagnosis.gap, place)];
   // Together, the task's hints would also solve the items that the user has not started.
   const ofCommand = own.filter(({ checks }) => checks?.includes(diagnosis.slip?.check ?? ''));
   if (own.length > 0) return diagnosis.needsWay ? [...ofCommand, ...own].slice(0, 1) : own;
@@ -52,7 +59,7 @@ function listWay(context: HintContext, diagnosis: Diagnosis, own: Hint[], ofChai
 }
 
 export function followOwnWork(context: HintContext, diagnosis: Diagnosis): HintSteps {
-  const { lab, words } = context;
+  const { lab, opened, words } = context;
   const { key, repair, gap, slip, needsWay } = diagnosis;
   // A user who has to go back will do the task again, and must not have read its answer by then.
   const goesBack = repair.some(({ retry }) => retry !== undefined);
@@ -64,14 +71,19 @@ export function followOwnWork(context: HintContext, diagnosis: Diagnosis): HintS
   const later = subtract(own, way).map(({ text }) => text);
   const details = gap ? subtract([...gap.details, ...later], gap.rule) : later;
   const text = joinParagraphs([...new Set(details), chain?.cause.text]);
+  // After a check, the second hint has only the task's own texts, which the user may have read for an earlier mistake.
+  const ids = [...(opened.diagnosisShown === key ? [] : [`${key} what`]), identifyText(text)];
+  const what = diagnosis.what.filter((each) => each.key !== gap?.lesson?.key);
 
   return {
     key,
     way,
-    differs: hasNews(diagnosis) || own.length === 0 || gap ? describeDifference(diagnosis, words) : undefined,
-    cause: text ? { text } : undefined,
+    differs:
+      hasNews(diagnosis) || own.length === 0 || gap ? describeDifference({ ...diagnosis, what }, words) : undefined,
+    cause: text ? { text, ...(gap && !chain && { ids }) } : undefined,
     repair,
-    fault: hidesFault(lab) && (text || own.length > 0) ? {} : undefined,
+    // The chain of a traced value ends at the user's own change, and not at the task's fault.
+    fault: hidesFault(lab) && !diagnosis.isTraced && (text || own.length > 0) ? {} : undefined,
     isSlip: slip !== undefined && own.length === 0 && !needsWay,
   };
 }
