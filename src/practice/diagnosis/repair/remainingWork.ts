@@ -25,8 +25,13 @@ const overlaps = (place: string, others: readonly string[]): boolean =>
  * Whether each place that a command changes has that command's value already, or the solution's last one. Returns
  * undefined if it changes nothing that is compared.
  */
-function isFinished({ task, work, comparison }: BlameContext, { loadBefore, after }: ScriptStep): boolean | undefined {
-  const compare = (state: ClusterState): string[] => listStateDifferences(task, state, after).flatMap(listPlaces);
+function isFinished({ task, work, comparison }: BlameContext, step: ScriptStep): boolean | undefined {
+  const { loadBefore, after, effects } = step;
+  // A unit can come up during a later command than the one that has restarted it.
+  const isOwn = (each: Difference): boolean =>
+    !(isRestart(each) && each.host) || effects?.programs.some(({ argv }) => argv[0] === 'systemctl') === true;
+  const compare = (state: ClusterState): string[] =>
+    listStateDifferences(task, state, after).filter(isOwn).flatMap(listPlaces);
   const written = compare(loadBefore() ?? after);
   if (written.length === 0) return undefined;
 
@@ -35,10 +40,13 @@ function isFinished({ task, work, comparison }: BlameContext, { loadBefore, afte
   return !written.some((place) => overlaps(place, open) && overlaps(place, lacking));
 }
 
-/** A command that changes nothing by itself, such as `systemctl daemon-reload`, belongs to the next one that does. */
-function listFinished(context: BlameContext, commands: readonly ScriptStep[]): ScriptStep[] {
+/** Returns the sets of commands to drop, the largest first. */
+function listFinished(context: BlameContext, commands: readonly ScriptStep[]): ScriptStep[][] {
   const verdicts = commands.map((step) => isFinished(context, step));
-  return commands.filter((_, i) => verdicts.slice(i).find((verdict) => verdict !== undefined));
+  const certain = commands.filter((_, i) => verdicts[i]);
+  // A command that changes nothing by itself, such as `systemctl daemon-reload`, belongs to the next one that does.
+  const all = commands.filter((_, i) => verdicts.slice(i).find((verdict) => verdict !== undefined));
+  return [all, certain, ...all.map((step) => [step])];
 }
 
 /** A finished command can still be needed, as `apt-mark unhold` is before an installation, so a trial decides. */
@@ -50,7 +58,7 @@ export function omitFinished(
   const finished = commands.length > 1 ? listFinished(context, commands) : [];
   let needed = commands;
   tryWithinBudget(() => {
-    for (const dropped of [finished, ...finished.map((step) => [step])]) {
+    for (const dropped of finished) {
       const fewer = subtract(needed, dropped);
       const isReduced = fewer.length > 0 && fewer.length < needed.length;
       if (isReduced && verifier.solves(proof.edits, listLines(context, fewer))) needed = fewer;
