@@ -42,7 +42,7 @@ function buildLab({ recreate, reachable, host, eventually, settle }: typeof keys
   ];
   const steps = [{ prepare, checks, [eventually]: ['pods'] }];
   const values = { machine: ['node01'], first: ['rest'] };
-  return { prepare, checks, steps, values, intro: { prepare }, finish: { prepare }, cleanup: prepare };
+  return { id: 'example', prepare, checks, steps, values, intro: { prepare }, finish: { prepare }, cleanup: prepare };
 }
 
 it('renames the old keys of a saved lab, and nothing else', () => {
