@@ -132,7 +132,8 @@ export class HostFiles implements ShellFileSystem {
   isStandIn(path: string): boolean {
     // A process substitution has a path, but no file.
     const info = this.stat(path) && this.found(path).file;
-    return info?.size !== undefined && info.taken === undefined;
+    // A file in /proc has its content, and the size 0.
+    return !!info?.size && info.taken === undefined;
   }
 
   write(path: string, text: string): void {

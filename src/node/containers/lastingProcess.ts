@@ -28,7 +28,7 @@ function isLasting(world: ContainerWorld): boolean {
   if (!world.isHalted) return holdsResources && world.age >= measurableMs;
 
   const hasEffects = world.requests.size > 0 || laterWrites.length > 0;
-  const isSpinning = world.usage().cpu >= spinningCpu;
+  const isSpinning = world.age >= measurableMs && world.usage().cpu >= spinningCpu;
   return holdsResources || isSpinning || world.ports.length > 0 || (world.isInEndlessLoop && hasEffects);
 }
 

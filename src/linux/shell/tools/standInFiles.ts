@@ -3,9 +3,9 @@ import { formatLimitNotice } from '#lib/unsimulated/notice.ts';
 import { parseDatabaseFile } from '../../host/boltDatabase.ts';
 import type { CommandCall } from '../machine.ts';
 
-/** These only copy or fingerprint their input, which works for a stand-in too. */
+/** These only copy, compare or fingerprint their input, which works for a stand-in too. */
 const isCopying = ({ name, out }: CommandCall): boolean =>
-  /(sum|^base(32|64))$/.test(name) || (/(^|\/)(cat|head)$/.test(name) && out.path !== undefined);
+  /(sum|(^|\/)(base32|base64|cmp|diff|wc))$/.test(name) || (/(^|\/)(cat|head)$/.test(name) && out.path !== undefined);
 
 const reported = new WeakSet<CommandCall>();
 
