@@ -31,6 +31,8 @@ interface AnswerCopy {
   text: string;
   host?: string;
   path: string;
+  /** Whether the host came with this copy, as with root's kubeconfig. */
+  isOriginal?: boolean;
 }
 
 export interface AnswerFile extends AnswerCopy {
@@ -54,7 +56,8 @@ function listHomeCopies(hosts: readonly HostState[], name: string): HomeCopy[] {
 
     const copy = { text, host: host.name, path };
     // No program has written this copy. In the first place, `addUserFiles` has chosen it over the others.
-    if (file.at === undefined) return [{ ...copy, at: i === 0 ? Number.MAX_SAFE_INTEGER : 0, savedAt: 0 }];
+    if (file.at === undefined && i === 0) return [{ ...copy, at: Number.MAX_SAFE_INTEGER, savedAt: 0 }];
+    if (file.at === undefined) return [{ ...copy, at: 0, savedAt: 0, isOriginal: true }];
     return [{ ...copy, at: file.at, savedAt: readSaveTime(path, file) ?? Number.MAX_SAFE_INTEGER }];
   });
   return copies.sort((a, b) => b.at - a.at);
@@ -84,7 +87,7 @@ export function findAnswerFile(
   const given = givenFilesOf(lab)[path.replace(/^\.\//, '')];
   const written = copies.filter((copy) => copy.text !== given);
   const chosen = written.find((copy) => copy.text.trim() !== '') ?? written[0] ?? copies[0];
-  return chosen && { ...chosen, isAmbiguous: written.some((copy) => copy.text !== chosen.text) };
+  return chosen && { ...chosen, isAmbiguous: written.some((copy) => !copy.isOriginal && copy.text !== chosen.text) };
 }
 
 /** An absolute path is on the work host. */
