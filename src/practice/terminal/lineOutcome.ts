@@ -24,7 +24,9 @@ export function classifyOutcome(
   { programs, error }: Pick<CommandEffects, 'programs' | 'error'>,
 ): 'failed' | 'succeeded' | 'ordinary' {
   if (isPermissionError(error?.text) || launchFailures.includes(status)) return 'failed';
-  if (status !== 0 && error?.program && isOrdinary(error.program)) return 'failed';
+  // The shell's own errors have no program, but neither has the "logout" of a shell that exits with its last status.
+  const hasOwnError = error?.program ? isOrdinary(error.program) : /^-?bash: /.test(error?.text ?? '');
+  if (status !== 0 && hasOwnError) return 'failed';
   const notable = programs.filter((run) => !isOrdinary(run) && !isWrapper(run));
   // Ctrl-C ends a program before it is logged.
   if (status !== 0 && (status === interruptedStatus || notable.some((run) => run.status !== 0))) return 'failed';
@@ -36,7 +38,8 @@ export function classifyOutcome(
 /** A mistyped request for help must not replace the failure that it is about, so only the line's other programs count. */
 export function classifyHelpRequest(status: number, effects: CommandEffects): ReturnType<typeof classifyOutcome> {
   const programs = effects.programs.filter((run) => !launchFailures.includes(run.status));
-  return classifyOutcome(launchFailures.includes(status) ? 1 : status, { ...effects, programs });
+  const error = effects.error?.program && effects.error;
+  return classifyOutcome(launchFailures.includes(status) ? 1 : status, { error, programs });
 }
 
 /** An HTTP error has the exit status 0, and so has a removed subcommand, for which the parent prints its help. */

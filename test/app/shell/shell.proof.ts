@@ -401,6 +401,21 @@ it('keeps the last failure after a command of cka-lab that lacks the name of the
 });
 
 it.each([
+  [['cat /etc/hostz'], 'cat /etc/hostz'],
+  [['cd /nope'], 'cd /nope'],
+  [['ssh node01', 'grep nope /etc/hosts', 'exit'], 'kubectl get configmap b'],
+])('has the latest failure after %j', async (lines, shown) => {
+  const fixture = new TerminalFixture({}, 'standard');
+  for (const line of ['kubectl get configmap b', ...lines]) await fixture.start(line).done;
+
+  const lease = fixture.openLease();
+  lease.resume();
+  const failures = listLastFailures(lease);
+  lease.suspend();
+  expect(failures).toMatchObject([{ command: { shown }, isLatest: true }]);
+});
+
+it.each([
   'systemctl status kubelet',
   'ssh node01 sudo kubeadm certs renew all',
   `kubectl patch service kubernetes -p '{"type":"NodePort"}'`,
