@@ -50,6 +50,8 @@ export class CachingHome {
     this.store = {
       ...createDiskSessionStore(path, lease, () => openLab(join(root, 'drills'), 'plain')),
       starts: createStartCache(path, build),
+      // Otherwise, the setup of an incident would not be counted.
+      loadDeployedCluster: () => undefined,
       createCluster: (profile, release) => {
         this.setups += 1;
         const state = initialClusterState(profile, release);
