@@ -131,11 +131,12 @@ describe('after a mistake', () => {
     const create = (app: string): string =>
       `kubectl create service clusterip web --tcp=80; kubectl set selector service web app=${app}`;
     const conditions = [{ that: 'object.spec.selector.app == "shop"', expect: 'the right Pods' }];
+    const target = { resource: 'services', namespace: 'default', name: 'web', conditions };
     const why = 'A selector that is too wide sends requests to other Pods.';
     const fixture = open({
       task: 'Create the Service `web`.',
       solution: create('shop'),
-      checks: [{ ...check, why, resource: 'services', namespace: 'default', name: 'web', conditions }],
+      checks: [{ ...check, ...target, why }],
       hints: ['Create the Service first.', 'Compare `selector` with the labels of the Pods.'],
     });
     await fixture.type(create('other'));
