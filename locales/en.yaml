@@ -83,6 +83,7 @@ home:
     page: Docs
     test: Test
     retest: Retest
+    repair: Repair
     home: Home
   states:
     in-progress: in progress
@@ -155,45 +156,31 @@ home:
   done: '{count} done'
   more: '{count} more'
   nothingPlanned: Nothing is planned.
-  dayDone: 'Today is done: {list}.'
-  counts:
-    tutorial:
-      one: '{count} tutorial'
-      other: '{count} tutorials'
-    lab:
-      one: '{count} lab'
-      other: '{count} labs'
-    test:
-      one: '{count} test'
-      other: '{count} tests'
-    exam:
-      one: '{count} exam'
-      other: '{count} exams'
-    drill: the drills
-    page: the docs
+  dayDone: Day {n} is done
+  dayOver: Day {n} is over
+  goodLuck: Good luck in your exam
+  tutorialCount: '{count} of {total} tutorials finished'
   facts:
-    wonBack:
-      one: You can now do a task that you had lost.
-      other: 'You can now do {count} tasks that you had lost.'
-    estimate: 'Your estimate rose from {before} to {after}.'
-    repaired:
-      one: You repaired a lost exam task.
-      other: 'You repaired {count} lost exam tasks.'
     slip: '"{slip}" is no longer a slip.'
     sprint: 'New sprint record: {speed}.'
-    firstStar:
-      one: 1 skill got its first star.
-      other: '{count} skills got their first star.'
-    thirdStar:
-      one: 1 skill reached three stars.
-      other: '{count} skills reached three stars.'
-  dayPartlyDone: 'Done today: {list}.'
-  dayUnsolved: 'Not solved: {list}.'
-  examOn: '{weekday} mock'
+  mock: mock
   newDate: Set a new exam date
   examPassed: Your exam date has passed
 
-# The day's summary.
+# What a day or a task has gained, such as "new → 100".
+gains:
+  title: Gained today
+  legend:
+    alone: solved alone
+    withHelp: with help
+  from:
+    new: new
+    helped: helped
+  to:
+    tutorial: done
+    retest: retest {weekday}
+    repair: repaired
+    solvedWithHelp: with help
 
 # The settings, and the questions of the first start.
 settings:
@@ -287,7 +274,6 @@ result:
     practiced: practiced
   next: Next
   finished: Finished
-  tutorialPosition: Tutorial {n} of {of}
   commands: Commands in this tutorial
   roundNumber: Round {n}
   withinTarget: '{inPar} within target'
@@ -327,7 +313,6 @@ result:
   leftToday: '{count} min left today'
   noHint: No mistake was found so far. Finish the task as a lab to get hints.
   showAll: '{key} Show all'
-  target: 'target {time}'
   inEditor: '{time} in the editor'
   finishedIn: 'Finished in {time}'
   exam:
@@ -404,10 +389,10 @@ map:
   title: Skills
   domains: Domains
   lostPoints: 'lost points'
-  tried: tried
+  star: a star
   threeStars: three stars
   notTried: not tried
-  triedCount: '{count} of {total} tried'
+  gainedToday: gained today
   drills:
     one: '{count} short, timed task'
     other: '{count} short, timed tasks'
@@ -1426,7 +1411,7 @@ help:
   atPrompt: At the prompt
   menu: On every screen, {menuKey} opens a menu of the available actions. Function keys are optional.
   review: Beside each command are the points that it gained or lost. × marks a command that broke a check, and ! a slip or a failed command.
-  home: 'The large number is your estimated exam score, out of 100. Stars measure practice, and you do not need all of them to pass. A tutorial, or a task that you solve without its solution, earns one star for each of its skills. A solved test or exam task lifts them to three, and allows a fifth. Each cell is one skill: ■ has three stars, □ is tried, × has lost points, and · is not tried. The × stays until you practice the skill, and after two failed tests until you solve one. Your slips are the mistakes and the undone items that occurred in at least two recent tasks. Tab lists the skills, each with the lost tasks that you have yet to repair or retest. `cka-lab progress` explains the estimate.'
+  home: 'The large number is your estimated exam score, out of 100. Each dot above a day is a gain: ● is a won retest, a subject that you first solved alone, or a new tutorial, and ○ is a repair, or a first solve with help. The solution gains nothing. Stars measure practice, and you do not need all of them to pass. A tutorial, or a task that you solve without its solution, earns one star for each of its skills. A solved test or exam task lifts them to three, and allows a fifth. Each cell is one skill: ■ has three stars, □ one or two, and · none. × has lost points. Cyan cells gained a star today. The × stays until you practice the skill, and after two failed tests until you solve one. Your slips are the mistakes and the undone items that occurred in at least two recent tasks. Tab lists the skills, each with the lost tasks that you have yet to repair or retest. `cka-lab progress` explains the estimate.'
   steps: >-
     A command with a number such as [►1] can be typed for you. Review it, and press Enter to run it. Typing the next one
     replaces a command that you have not run. At the prompt, `cka-lab check` checks the step too.
@@ -2044,14 +2029,13 @@ incident:
   level3: Three or more faults, a hidden one, and distractions
 
 estimate:
-  title: Estimate ({low} to {high})
+  title: Estimated score ({low} to {high})
+  score: Estimated score {score}
+  range: ({low} to {high}), pass {pass}
   trend: Estimate by day
   pass: 'pass {pass}'
   today: today
-  afterTests: After {count} tests, your estimated exam score appears here.
-  afterMoreTests:
-    one: After 1 more test, your estimated exam score appears here.
-    other: After {count} more tests, your estimated exam score appears here.
+  testCount: '{count} of {total} tests for a score estimate'
   needsDomain: 'To estimate your score, take a test in {domain}.'
   needsExamLevel: To estimate your exam score, take more tests.
   verdicts:

@@ -74,6 +74,7 @@ home:
     page: 문서
     test: 테스트
     retest: 재테스트
+    repair: 만회
     home: 홈
   states:
     in-progress: 진행 중
@@ -144,33 +145,14 @@ home:
   done: '{count}개 완료'
   more: '{count}개 더'
   nothingPlanned: 계획된 항목이 없습니다.
-  dayDone: '오늘 할 일 완료: {list}'
-  counts:
-    tutorial:
-      other: '튜토리얼 {count}개'
-    lab:
-      other: '랩 {count}개'
-    test:
-      other: '테스트 {count}개'
-    exam:
-      other: '시험 {count}회'
-    drill: 드릴
-    page: 문서
+  dayDone: '{n}일째 완료'
+  dayOver: '{n}일째 종료'
+  goodLuck: 시험 잘 보세요
+  tutorialCount: 튜토리얼 {total}개 중 {count}개 완료
   facts:
-    wonBack:
-      other: '감점됐던 문제 {count}개를 이제 풀 수 있습니다.'
-    estimate: '예상 점수가 {before}점에서 {after}점으로 올랐습니다.'
-    repaired:
-      other: '감점된 시험 문제 {count}개를 해결했습니다.'
     slip: '"{slip}" 실수가 사라졌습니다.'
     sprint: '스프린트 신기록: {speed}.'
-    firstStar:
-      other: '역량 {count}개가 첫 별을 받았습니다.'
-    thirdStar:
-      other: '역량 {count}개가 별 세 개가 되었습니다.'
-  dayPartlyDone: '오늘 완료: {list}.'
-  dayUnsolved: '미해결: {list}.'
-  examOn: '{weekday} 모의'
+  mock: 모의
   newDate: 새 시험 날짜 정하기
   examPassed: 시험 날짜가 지났습니다
 
@@ -257,7 +239,6 @@ result:
     practiced: 연습함
   next: 다음
   finished: 완료
-  tutorialPosition: 튜토리얼 {n}/{of}
   commands: 이 튜토리얼의 명령
   roundNumber: '{n}번째 라운드'
   withinTarget: 목표 시간 내 {inPar}개
@@ -295,7 +276,6 @@ result:
   leftToday: '오늘 {count}분 남음'
   noHint: 아직 실수를 찾지 못했습니다. 힌트를 보려면 랩으로 마무리하세요.
   showAll: '{key} 모두 보기'
-  target: '목표 시간 {time}'
   inEditor: '편집기 {time}'
   finishedIn: '{time} 만에 완료'
   exam:
@@ -364,10 +344,10 @@ map:
   title: 역량
   domains: 영역
   lostPoints: '감점됨'
-  tried: 시도함
+  star: 별 1~2개
   threeStars: 별 3개
   notTried: 시도 안 함
-  triedCount: '{total}개 중 {count}개 시도함'
+  gainedToday: 오늘 얻음
   drills:
     other: 짧은 시간제한 문제 {count}개
   test: 도움 없이 푸는 새 문제
@@ -1355,7 +1335,7 @@ help:
   review: 명령 옆의 숫자는 그 명령으로 얻거나 잃은 점수입니다. ×는 통과하던 항목을 깨뜨린 명령, !는 실수나 실패한 명령입니다.
   atPrompt: 프롬프트에서
   menu: 모든 화면에서 {menuKey} 키를 누르면 사용 가능한 동작의 메뉴가 열립니다. 기능 키는 없어도 됩니다.
-  home: 큰 숫자는 100점 만점의 시험 예상 점수입니다. 별은 연습량을 나타내며, 합격하는 데 모든 별이 필요하지는 않습니다. 튜토리얼을 마치거나 풀이 없이 문제를 해결하면 해당 역량마다 별을 하나 받습니다. 테스트나 시험 문제를 해결하면 별이 최소 세 개가 되고 다섯 번째 별도 받을 수 있습니다. 한 칸은 역량 하나입니다. ■는 별 3개 이상, □는 시도함, ×는 감점됨, ·는 시도 안 함입니다. ×는 다시 연습할 때까지, 테스트에 두 번 연속 실패했다면 테스트를 해결할 때까지 남습니다. "나의 실수"는 최근 두 문제 이상에서 나온 실수와 수행하지 않은 항목입니다. Tab을 누르면 역량과, 만회하거나 재테스트할 문제가 나옵니다. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.
+  home: 큰 숫자는 100점 만점의 시험 예상 점수입니다. 요일 위의 점 하나는 그날의 성과 하나입니다. ●는 통과한 재테스트, 처음으로 혼자 해결한 주제, 처음 마친 튜토리얼이고, ○는 만회했거나 도움을 받아 처음 해결한 문제입니다. 풀이를 보면 성과가 되지 않습니다. 별은 연습량을 나타내며, 합격하는 데 모든 별이 필요하지는 않습니다. 튜토리얼을 마치거나 풀이 없이 문제를 해결하면 해당 역량마다 별을 하나 받습니다. 테스트나 시험 문제를 해결하면 별이 최소 세 개가 되고 다섯 번째 별도 받을 수 있습니다. 한 칸은 역량 하나입니다. ■는 별 3개 이상, □는 별 1~2개, ·는 별 없음, ×는 감점됨입니다. 오늘 별을 받은 칸은 청록색입니다. ×는 다시 연습할 때까지, 테스트에 두 번 연속 실패했다면 테스트를 해결할 때까지 남습니다. "나의 실수"는 최근 두 문제 이상에서 나온 실수와 수행하지 않은 항목입니다. Tab을 누르면 역량과, 만회하거나 재테스트할 문제가 나옵니다. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.
   steps: >-
     [►1]처럼 번호가 붙은 명령은 자동으로 입력할 수 있습니다. 내용을 확인한 뒤 Enter를 눌러 실행하세요. 다음 명령을 입력하면
     실행하지 않은 명령은 대체됩니다. 프롬프트에서 `cka-lab check`로도 단계를 채점할 수 있습니다.
@@ -1916,15 +1896,28 @@ incident:
   level1: 장애 하나
   level2: 서로 다른 계층의 장애 둘
   level3: 숨은 장애를 포함한 셋 이상의 장애와 무관한 단서
+gains:
+  title: 오늘의 성과
+  legend:
+    alone: 혼자 해결
+    withHelp: 도움받아 해결
+  from:
+    new: 처음
+    helped: 도움받음
+  to:
+    tutorial: 완료
+    retest: '{weekday}요일 재테스트'
+    repair: 만회함
+    solvedWithHelp: 도움받아 해결
 
 estimate:
   title: 예상 점수 ({low}~{high})
+  score: 예상 점수 {score}
+  range: ({low}~{high}), 합격 {pass}
   trend: 날짜별 예상 점수
   pass: '합격 {pass}'
   today: 오늘
-  afterTests: '테스트 {count}개를 치르면 여기에 시험 예상 점수가 나옵니다.'
-  afterMoreTests:
-    other: '테스트 {count}개를 더 치르면 여기에 시험 예상 점수가 나옵니다.'
+  testCount: 예상 점수까지 테스트 {count}/{total}개
   needsDomain: '예상 점수를 내려면 {domain} 테스트를 치르세요.'
   needsExamLevel: 시험 예상 점수를 내려면 테스트를 더 치르세요.
   verdicts:

@@ -18,6 +18,7 @@ import {
   computeChanges,
   computeDrillStatistics,
   computeReadiness,
+  countTutorials,
   type DrillStatistics,
   findLesson,
   findLessonLoss,
@@ -40,6 +41,7 @@ import {
   type StudyPlan,
   type TestChoice,
   type TestRequest,
+  type TutorialCount,
 } from '../progress/study/index.ts';
 import { listSkillDrills } from './drills/skillRound.ts';
 import { classifyAttempt, rulesOf } from './labs/attemptKinds.ts';
@@ -121,6 +123,10 @@ export class ProgressTracker {
 
   readiness(): Readiness {
     return computeReadiness(new StudyModel(this.store));
+  }
+
+  countTutorials(): TutorialCount {
+    return countTutorials(new StudyModel(this.store));
   }
 
   changesOf(subject: ChangeSubject): ProgressChanges {

@@ -3,19 +3,20 @@ import { type LabOutline, parseIncidentId } from '../labs/index.ts';
 import {
   type Answer,
   computeReadiness,
+  countTutorials,
   type DayFact,
   estimateScoreAt,
   findEndOfDay,
   findNextStep,
   findSkillTest,
   formatDay,
+  type Gain,
   isProven,
   isTakingCourse,
-  listAvailableTutorials,
   listDayFacts,
+  listGains,
   listRecurringSlips,
   listSkillChanges,
-  listStarGains,
   listTriedSkills,
   minEstimateTasks,
   type PlanItem,
@@ -26,7 +27,7 @@ import {
   type SkillChange,
   type SkillStep,
   type StudyModel,
-  sumStars,
+  type TutorialCount,
 } from '../progress/study/index.ts';
 import { type LossView, listOpenLosses } from './lossView.ts';
 import { listPracticeDays } from './progressView.ts';
@@ -54,15 +55,30 @@ export class ProgressSnapshot {
   readonly practiceDays: readonly number[];
   readonly slips: readonly RecurringSlip[];
   readonly losses: readonly LossView[];
-  /** The IDs of the skills that the user has tried. */
-  readonly tried: ReadonlySet<string>;
+  private knownGains: readonly Gain[] | undefined;
+  private knownTried: ReadonlySet<string> | undefined;
 
   constructor(private readonly model: StudyModel) {
     this.readiness = computeReadiness(model);
     this.practiceDays = [...new Set(listPracticeDays(model))].sort((a, b) => a - b);
     this.slips = listRecurringSlips(model.progress, model.sources.day);
     this.losses = listOpenLosses(model);
-    this.tried = listTriedSkills(model);
+  }
+
+  /** The gains of all days. */
+  get gains(): readonly Gain[] {
+    this.knownGains ??= listGains(this.model);
+    return this.knownGains;
+  }
+
+  get todaysGains(): Gain[] {
+    return this.gains.filter(({ day }) => day === this.today);
+  }
+
+  /** The IDs of the skills that the user has tried. */
+  get tried(): ReadonlySet<string> {
+    this.knownTried ??= listTriedSkills(this.model);
+    return this.knownTried;
   }
 
   findSlipPractice(slip: RecurringSlip): PlanItem {
@@ -80,13 +96,9 @@ export class ProgressSnapshot {
     return this.model.today;
   }
 
-  /** The number of a beginner's next tutorial. Undefined after the last one, and for other users. */
-  get coursePosition(): { n: number; of: number } | undefined {
-    const { model } = this;
-    const tutorials = listAvailableTutorials(model.sources);
-    const finished = tutorials.filter(({ id }) => model.tutorialResults.some((result) => result.id === id));
-
-    return isTakingCourse(model) ? { n: finished.length + 1, of: tutorials.length } : undefined;
+  /** Undefined after a beginner's last tutorial, and for other users. */
+  get courseProgress(): TutorialCount | undefined {
+    return isTakingCourse(this.model) ? countTutorials(this.model) : undefined;
   }
 
   get isAfterExam(): boolean {
@@ -99,6 +111,13 @@ export class ProgressSnapshot {
     const end = findEndOfDay(model.sources, daysAgo);
     const { length: count } = model.evidence.filter(({ at, withdrawn }) => at <= end && !withdrawn);
     return count < minEstimateTasks ? null : (estimateScoreAt(model, end)?.expected ?? null);
+  }
+
+  /** Yesterday's expected score, if today's results have raised it. */
+  findLowerEstimate(): number | undefined {
+    const { model } = this;
+    const before = model.evidence.some((result) => model.wasDoneToday(result)) ? this.expectedAfter(1) : null;
+    return before !== null && before < (this.readiness.expected ?? 0) ? before : undefined;
   }
 
   /** The expected score at the end of some days since the first result, oldest first. The last one is today. */
@@ -120,22 +139,6 @@ export class ProgressSnapshot {
 
   listDayFacts(): DayFact[] {
     return listDayFacts(this.model);
-  }
-
-  /** The stars that each of today's finished items has earned. A test includes the lab that has continued it. */
-  countStars(items: readonly PlanItem[]): number[] {
-    const { model } = this;
-    const gains = [...listStarGains(model).values()].flat().filter(({ result }) => model.wasDoneToday(result));
-    const exams = model.progress.exams.filter((exam) => model.wasDoneToday(exam));
-
-    return items.map((item) => {
-      const { kind, id } = item;
-      if (kind === 'drill' || kind === 'page' || item.cause.kind === 'copied') return 0;
-
-      const position = items.filter((other) => other.id === id).indexOf(item);
-      const end = kind === 'exam' ? exams.filter(({ exam }) => exam === id)[position]?.at : undefined;
-      return sumStars(gains.filter(({ result }) => (result.kind === 'exam' ? result.at === end : result.id === id)));
-    });
   }
 
   describeSkill(id: string): SkillDetail {

@@ -85,7 +85,7 @@ it.each([
   expect(frame()).toBe(home);
 });
 
-it('ticks a past day with any practice, and marks a lost test by its score and its repair', async () => {
+it('gives each day its dots, and marks a lost test by its score and its repair', async () => {
   const student = new Student({}, readBuiltInCatalog());
   student.progress.setGoal({ experience: 'some', examDate: '2026-03-14', minutes: 45 });
   student.takeExam('placement');
@@ -95,7 +95,12 @@ it('ticks a past day with any practice, and marks a lost test by its score and i
   student.test('gen-cluster-2-42110', { points: 84 });
 
   const { frame } = await openHome(student, 120, 36);
-  expect(frame()).toContain('Mon ✓  [Tue]');
+  expect(
+    frame()
+      .split('\n')
+      .slice(2, 6)
+      .map((row) => row.slice(69)),
+  ).toMatchSnapshot();
   expect([...frame().matchAll(/^ (\S) Test .* (\d+ of 100[, a-z]*?)(?: {2}|$)/gm)].map((row) => row.slice(1))).toEqual([
     ['✓', '40 of 100, repaired'],
     ['~', '84 of 100'],
@@ -193,33 +198,40 @@ it.each([
 it('has no large number until ten tasks count, and then the estimate', async () => {
   const student = new Student();
   student.progress.setGoal({ experience: 'some' });
-  const readTop = async () => (await openHome(student, 80, 24)).frame().split('\n').slice(2, 4);
-  expect(await readTop()).toEqual(['   After 10 tests, your estimated exam score appears here.', '']);
+  const readTop = async () =>
+    (await openHome(student, 80, 24))
+      .frame()
+      .split('\n')
+      .slice(2, 4)
+      .map((row) => row.slice(0, 43).trimEnd());
+  expect(await readTop()).toEqual(['   0 of 10 tests for a score estimate', `   ${'─'.repeat(30)}`]);
 
   student.takeExam('placement');
-  expect(await readTop()).toEqual(['   After 5 more tests, your estimated exam score appears here.', '']);
+  expect(await readTop()).toEqual(['   5 of 10 tests for a score estimate', `   ${'━'.repeat(15)}${'─'.repeat(15)}`]);
 });
+
+const highScale = '     ────────────────────┃─━━━●━━━─── pass 66';
 
 it.each<[string, Partial<Readiness>, string[]]>([
   [
     'a low score',
     { expected: 52, low: 36, high: 69, missing: [{ kind: 'score', low: 36, needed: 66 }] },
-    [
-      '     Estimate (36 to 69)                 ────────────━━━━━━●━━━┃━───────────',
-      '52   Not ready yet                       0                pass 66        100',
-      '',
-    ],
+    ['     Estimated score (36 to 69)', '52   Not ready yet', '     ───────────━━━━━●━━━┃━────────── pass 66'],
   ],
   [
     'no timed exam',
     { missing: [{ kind: 'exam-score', score: 50, needed: 66 }] },
-    ['     Estimate (70 to 90)', '80   Needs a timed exam · To be likely to pass, pass a timed exam.', ''],
+    [
+      '     Estimated score (70 to 90)',
+      '80   Needs a timed exam · To be likely to pass, pass a timed exam.',
+      highScale,
+    ],
   ],
   [
     'withdrawn results',
     { missing: [{ kind: 'withdrawn', low: 60, needed: 66 }] },
     [
-      '     Estimate (70 to 90)',
+      '     Estimated score (70 to 90)',
       '80   Depends on disputes · With your withdrawn results, it could be',
       '     below 66.',
     ],
@@ -227,7 +239,7 @@ it.each<[string, Partial<Readiness>, string[]]>([
   [
     'nothing missing',
     { verdict: 'ready', missing: [] },
-    ['     Estimate (70 to 90)', '80   Likely to pass · This is not calibrated against real exams.', ''],
+    ['     Estimated score (70 to 90)', '80   Likely to pass · This is not calibrated against real exams.', highScale],
   ],
 ])('keeps the advice beside the verdict with %s', (_, changes, expected) => {
   const readiness = {
@@ -239,7 +251,7 @@ it.each<[string, Partial<Readiness>, string[]]>([
     ...changes,
   };
   const style = { width: 76, theme: { ...createTheme(0), isAscii: true }, translations: loadTranslations('en') };
-  const lines = renderStanding({ readiness, coursePosition: undefined }, style);
+  const lines = renderStanding({ readiness, courseProgress: undefined, isExamDay: false }, style);
   expect(lines.map((line) => stripStyles(line).trimEnd())).toEqual(expected);
 });
 
@@ -387,6 +399,20 @@ it("shows a beginner a lab's target time, and ends the day with what they gained
   app.navigate('home');
   await waitForStableFrame();
   expect(frame()).toMatchSnapshot();
+});
+
+it.each([
+  [80, 24],
+  [120, 36],
+  [50, 12],
+])('ends a day with its first gains, and with the estimate that it has raised, at %dx%d', async (columns, rows) => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'some', examDate: '2026-03-09', minutes: 30 });
+  student.takeExam('mock-a', 40);
+  student.sleep();
+  student.takeExam('mock-b', 100);
+  for (const item of student.progress.plan().items.filter(isPending)) student.complete(item);
+  expect((await openHome(student, columns, rows)).frame()).toMatchSnapshot();
 });
 
 it('starts the placement test after one question, and warns if that discards a lab', async () => {

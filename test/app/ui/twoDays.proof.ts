@@ -66,7 +66,7 @@ it.skipIf(!pty || process.platform === 'win32')(
     await first.see('✓ 1. ');
     await first.press('echo 6 > ~/revision.txt\r', /✓ Solved.*Enter {2}Result/s);
     await first.press('\r', /\+2 ★ +Deployments ★☆☆☆☆ +Rollouts ★☆☆☆☆.*F6 Home/s);
-    await first.press(f6, /✓ Lab +Roll back[^\n]* \+2 ★.*\+2 ★ today.*Menu/s);
+    await first.press(f6, /✓ Lab +Roll back.*□ □ .*Menu/s);
     expect(first.seen()).toMatch(filledCells);
     expect(first.listItems('Today')).toEqual(planned);
     first.child.write('q');

@@ -18,7 +18,8 @@ function showPlan(examDate: string | undefined, { json, ...flags }: PlanFlags): 
   const goal = { ...flags, ...(examDate === undefined ? {} : { examDate }) };
   const isChanged = Object.keys(goal).length > 0;
   if (isChanged) progress.setGoal(goal);
-  writeOut(json ? planJson(progress.plan()) : formatPlan(progress.plan(), detectOutputStyle()));
+  const listGains = () => progress.snapshot().todaysGains;
+  writeOut(json ? planJson(progress.plan()) : formatPlan(progress.plan(), detectOutputStyle(), listGains));
   if (isChanged && !json) writeOut(formatUserMessage('Your settings are saved. Run `cka-lab plan` every day.\n'));
 }
 

@@ -4,6 +4,7 @@ import {
   finalCheckItem,
   findAdvisedMinutes,
   findExamMinutes,
+  type Gain,
   isPending,
   isRequired,
   nameExam,
@@ -12,13 +13,15 @@ import {
   targetOf,
 } from '#practice/progress/study/index.ts';
 import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
+import { renderGainRows } from '../../ui/text/gains.ts';
 import { renderMark } from '../../ui/text/glyphs.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { outcomeMarkOf } from '../../ui/text/planItem.ts';
+import { renderSection } from '../../ui/text/textStyle.ts';
 import { alignLeftRight } from '../../ui/text/width.ts';
 import { wrapSpans } from '../../ui/text/wrap.ts';
 import { toJson } from './json.ts';
-import type { OutputStyle } from './outputStyle.ts';
+import { inEnglish, type OutputStyle } from './outputStyle.ts';
 
 const kinds: Readonly<Record<PlanItem['kind'], { label: string; command: string }>> = {
   tutorial: { label: 'Tutorial', command: 'tutorial' },
@@ -101,7 +104,14 @@ function formatItem(item: PlanItem, number: number, { theme, width }: OutputStyl
   return [heading, ...details.map((line) => itemIndent + line)];
 }
 
-export function formatPlan(plan: StudyPlan, style: OutputStyle): string {
+function formatGains(gains: readonly Gain[], output: OutputStyle): string[] {
+  const style = inEnglish({ ...output, width: output.width - 2 });
+  const rows = renderGainRows(gains, style).map((row) => `  ${row}`);
+  return renderSection(style.translations.format('gains.title'), rows, style);
+}
+
+/** `listGains` returns today's gains, and is called only if the day is finished. */
+export function formatPlan(plan: StudyPlan, style: OutputStyle, listGains: () => readonly Gain[] = () => []): string {
   const { theme, width } = style;
   const { items, mockExams } = plan;
   const wrap = (text: string): string => formatUserMessage(text, width);
@@ -119,6 +129,7 @@ export function formatPlan(plan: StudyPlan, style: OutputStyle): string {
     ),
     ...items.flatMap((item) => formatItem(item, pending.indexOf(item) + 1, style)),
     ...(isLonger ? [wrap('The exam is longer than your daily time, so set aside extra time for it.')] : []),
+    ...(required.length === 0 ? formatGains(listGains(), style) : []),
     ...(mockExams.length > 0
       ? ['', theme.strong('Mock exams'), ...mockExams.map((exam) => `  ${exam.date}  ${nameExam(exam)}`)]
       : []),

@@ -2,6 +2,7 @@
 
 import { findSequel, type OpenLab, type RepairProgress, rulesOf, type Session } from '#practice/session/index.ts';
 import { loadTranslations } from '../../content/translations.ts';
+import { formatGain } from '../../ui/text/gains.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { describeFailedRetest } from '../../ui/text/losses.ts';
 import { listSlipNotes } from '../../ui/text/slips.ts';
@@ -46,9 +47,10 @@ export function describeCheckResult(session: Session, open: OpenLab, passed: boo
 export function describeTestResult(session: Session, { lab }: OpenLab, passed: boolean): string {
   const { isEvidence, failedRetest } = session.progress.describeTest(lab.id);
   const changes = passed ? session.progress.changesOf({ kind: 'test', id: lab.id }) : undefined;
+  const won = changes?.gain?.kind === 'closedLoss' ? changes.gain : undefined;
   const gain = changes ? sumGains(changes.skills) : 0;
   return [
-    ...(changes?.wonBack ? ['You had lost points on such a task, and can now do it without help.'] : []),
+    ...(won ? [`${formatGain(won, loadTranslations('en'))}: you can now do this without help.`] : []),
     ...(failedRetest ? [describeFailedRetest(failedRetest, loadTranslations('en'))] : []),
     ...describeSlips(session, passed),
     isEvidence

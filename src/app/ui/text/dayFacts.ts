@@ -1,4 +1,4 @@
-// Renders what a day has changed.
+// Renders what a day has achieved apart from its gains.
 import type { DayFact } from '#practice/progress/study/index.ts';
 import { formatSlipText } from './slips.ts';
 import type { TextStyle } from './textStyle.ts';

@@ -1,32 +1,58 @@
-// Renders the days up to the exam in one line.
-import { finalDays, formatDay, parseDay, type StudyCalendar } from '#practice/progress/study/index.ts';
+// Renders the days around today, each with a dot for each of its gains.
+import { formatDay, type Gain, isFullGain, parseDay, type StudyCalendar } from '#practice/progress/study/index.ts';
 import { formatWeekday } from './dates.ts';
-import { renderMark } from './glyphs.ts';
+import { renderGainLegend } from './gains.ts';
+import { renderGainMark, renderMark } from './glyphs.ts';
 import type { TextStyle } from './textStyle.ts';
-import { widthOf } from './width.ts';
+import { fitToWidth, widthOf } from './width.ts';
 
 export interface DayStrip {
   plan: Pick<StudyCalendar, 'today' | 'daysLeft' | 'mockExams'>;
-  /** The past days with practice, and today once it is done. */
-  doneDays: readonly number[];
+  gains: readonly Gain[];
+  /** The first day with practice. */
+  firstDay: number;
 }
 
-export const hasDayStrip = ({ daysLeft }: DayStrip['plan']): boolean => daysLeft !== null && daysLeft <= finalDays;
+const dayWidth = 5;
+const dotsPerRow = 3;
+const lastWeek = { days: 7, pastDays: 2 };
 
-/** If the line is too long, it loses its wide gaps, then the past days, and then the names of ordinary days. */
-export function renderDayStrip({ plan, doneDays }: DayStrip, { theme, translations, width }: TextStyle): string {
+export const countStripDays = (columns: number): number => (columns >= 120 ? 10 : columns >= 74 ? 7 : 0);
+
+/** The days end tomorrow, or later if the past leaves room. In the last week, they reach toward the exam. */
+function listDays({ plan, firstDay }: DayStrip, today: number, count: number): number[] {
+  const daysLeft = plan.daysLeft ?? Number.POSITIVE_INFINITY;
+  const ahead = Math.min(daysLeft, daysLeft <= lastWeek.days ? count - 1 - lastWeek.pastDays : 1);
+  const first = Math.max(Math.min(firstDay, today), today + ahead + 1 - count);
+  return Array.from({ length: count }, (_, i) => first + i).filter((day) => day <= today + daysLeft);
+}
+
+const center = (text: string): string =>
+  fitToWidth(' '.repeat(Math.max(0, Math.floor((dayWidth - widthOf(text)) / 2))) + text, dayWidth);
+
+/** Returns two rows of dots, the names of the days, and the legend. */
+export function renderDayStrip(strip: DayStrip, count: number, style: TextStyle): string[] {
+  const { theme, translations } = style;
+  const { plan } = strip;
   const today = parseDay(plan.today) ?? 0;
-  const last = today + (plan.daysLeft ?? 0);
-  const renderDay = (day: number, isShort: boolean): string => {
-    const weekday = formatWeekday(day, translations);
-    const hasExam = plan.mockExams.some(({ date }) => date === formatDay(day));
-    const name = day === last ? 'CKA' : hasExam ? translations.format('home.examOn', { weekday }) : weekday;
-    const mark = doneDays.includes(day) ? ` ${renderMark('passed', theme)}` : '';
-    if (day === today) return theme.selected(`[${name}]`) + mark;
-    return hasExam || day === last ? name : theme.quiet(isShort ? '·' : name) + mark;
-  };
-  const render = (first: number, gap: string, isShort = false): string =>
-    Array.from({ length: last - first + 1 }, (_, i) => renderDay(first + i, isShort)).join(gap);
-  const forms = [...doneDays, today].flatMap((first) => [render(first, '  '), render(first, ' ')]);
-  return forms.find((form) => widthOf(form) <= width) ?? render(today, ' ', true);
+
+  const days = listDays(strip, today, count).map((day) => {
+    const gains = day > today ? [] : strip.gains.filter((gain) => gain.day === day).slice(0, 2 * dotsPerRow);
+    const dots = gains.map((gain) => renderGainMark(isFullGain(gain), theme));
+    const isExam = day - today === plan.daysLeft;
+    const hasMock = plan.mockExams.some(({ date }) => date === formatDay(day));
+    const name = isExam ? 'CKA' : formatWeekday(day, translations);
+    const cells = [
+      ` ${dots.slice(dotsPerRow).join('')}`,
+      dots.length > 0
+        ? ` ${dots.slice(0, dotsPerRow).join('')}`
+        : center(hasMock ? translations.format('home.mock') : renderMark('none', theme)),
+      center(day === today ? theme.selected(`[${name}]`) : isExam ? theme.strong(name) : theme.quiet(name)),
+    ];
+    return { gains, cells };
+  });
+
+  const rows = [0, 1, 2].map((y) => days.map(({ cells }) => fitToWidth(cells[y] ?? '', dayWidth)).join(''));
+  const shown = days.flatMap(({ gains }) => gains);
+  return [...rows, renderGainLegend(shown, style)];
 }

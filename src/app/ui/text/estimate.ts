@@ -1,84 +1,127 @@
-// Renders where the user stands: the estimate, the remaining days, and the trend of the estimate.
+// Renders where the user stands: the estimate, the end of a day, and the trend of the estimate.
 
 import {
+  type Gain,
   minEstimateTasks,
   parseDay,
   passMark,
   type Readiness,
+  type ScoreRange,
   type StudyPlan,
 } from '#practice/progress/study/index.ts';
 import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
 import { formatMonthDay } from './dates.ts';
-import { type DayStrip, renderDayStrip } from './dayStrip.ts';
-import { renderLargeNumber } from './glyphs.ts';
+import { renderBar, renderLargeNumber, renderLargeTick } from './glyphs.ts';
 import { nameVerdict } from './readiness.ts';
-import { renderEstimateScale, renderFigure } from './scales.ts';
+import { renderEstimateScale } from './scales.ts';
 import { type TextStyle, wrapText } from './textStyle.ts';
-import { alignLeftRight, widthOf } from './width.ts';
+import { alignLeftRight, fitToWidth, widthOf } from './width.ts';
 import { wrapSpans } from './wrap.ts';
 
 /** Counts the days with practice, including today. */
-export const describeDay = ({ practiceDays, today }: ProgressSnapshot, { translations }: TextStyle): string =>
-  translations.format('home.day', { n: practiceDays.filter((day) => day < today).length + 1 });
+export const countDays = ({ practiceDays, today }: ProgressSnapshot): number =>
+  practiceDays.filter((day) => day < today).length + 1;
 
 export const describeExamDay = ({ daysLeft }: StudyPlan, { translations }: TextStyle): string =>
   daysLeft === null ? '' : translations.format(daysLeft === 0 ? 'home.examToday' : 'home.examIn', { count: daysLeft });
 
-export interface Standing extends Pick<ProgressSnapshot, 'readiness' | 'coursePosition'> {
-  /** Set in the last two weeks. */
-  strip?: DayStrip | undefined;
+export interface Standing extends Pick<ProgressSnapshot, 'readiness' | 'courseProgress'> {
+  /** It is then too late for advice. */
+  isExamDay: boolean;
 }
 
-/** The remaining requirements of the estimate. Skipped tasks count toward them too. */
-function describeWait({ unseen, skipped, missing }: Readiness, { translations }: TextStyle): string {
-  const done = unseen.tasks + skipped;
-  const count = minEstimateTasks - done;
-  if (count > 0) return translations.format(done === 0 ? 'estimate.afterTests' : 'estimate.afterMoreTests', { count });
-
-  const [domain] = missing.flatMap((gap) => (gap.kind === 'domains' ? gap.domains : []));
-  if (!domain) return translations.format('estimate.needsExamLevel');
-  return translations.format('estimate.needsDomain', { domain: translations.format(`home.domains.${domain}`) });
+export interface DayEnd {
+  number: number;
+  hasUnsolved: boolean;
+  /** Yesterday's estimate, if today has raised it. */
+  lowerEstimate: number | undefined;
+  gains: readonly Gain[];
 }
 
-function renderWait({ readiness, coursePosition, strip }: Standing, style: TextStyle): string[] {
+const maxBarWidth = 30;
+const maxScaleWidth = 40;
+
+/** There is none until enough tasks count. */
+function findEstimate(readiness: Readiness): ScoreRange | undefined {
+  const { expected, low, high } = readiness;
+  const isKnown = nameVerdict(readiness) !== 'early' && expected !== null && low !== null && high !== null;
+  return isKnown ? { expected, low, high } : undefined;
+}
+
+/** Before the estimate, a bar counts a beginner's tutorials, and then the tests. Skipped tasks count as tests too. */
+function renderWait(
+  { readiness, courseProgress }: Standing,
+  style: TextStyle,
+  emphasize: (text: string) => string = String,
+): string[] {
   const { theme, translations, width } = style;
-  return [
-    ...(coursePosition ? [theme.strong(translations.format('result.tutorialPosition', coursePosition))] : []),
-    ...wrapText(describeWait(readiness, style), width),
-    ...(strip ? [renderDayStrip(strip, style)] : []),
+  const renderCount = (key: string, params: { count: number; total: number }): string[] => [
+    ...wrapText(translations.format(key, params), width).map((line) => emphasize(line)),
+    renderBar(params.count / params.total, Math.min(maxBarWidth, width - 2), theme),
   ];
+  if (courseProgress) return renderCount('home.tutorialCount', courseProgress);
+
+  const count = readiness.unseen.tasks + readiness.skipped;
+  if (count < minEstimateTasks) return renderCount('estimate.testCount', { count, total: minEstimateTasks });
+
+  const [domain] = readiness.missing.flatMap((gap) => (gap.kind === 'domains' ? gap.domains : []));
+  const need = domain
+    ? translations.format('estimate.needsDomain', { domain: translations.format(`home.domains.${domain}`) })
+    : translations.format('estimate.needsExamLevel');
+  return wrapText(need, width);
 }
 
 /** The verdict, followed by the evidence that it lacks or by its limit. A score that is too low needs no advice. */
-function renderVerdict(readiness: Readiness, { theme, translations, width }: TextStyle): string[] {
+function renderVerdict({ readiness, isExamDay }: Standing, { theme, translations, width }: TextStyle): string[] {
   const gap = readiness.missing[0]?.kind ?? 'none';
   const verdict = { text: translations.format(`estimate.verdicts.${nameVerdict(readiness)}`), style: theme.strong };
-  const advice = gap === 'score' ? '' : ` · ${translations.format(`estimate.next.${gap}`, { pass: readiness.pass })}`;
+  const hasAdvice = gap === 'none' || gap === 'withdrawn' || (gap !== 'score' && !isExamDay);
+  const advice = hasAdvice ? ` · ${translations.format(`estimate.next.${gap}`, { pass: readiness.pass })}` : '';
   return wrapSpans([verdict, { text: advice, style: theme.quiet }], width);
 }
 
-/** The large number is the estimate. There is none until enough tasks count. */
+/** Puts lines to the right of a large number or tick, if there is one. */
+function renderBeside(large: readonly string[], style: TextStyle, render: (style: TextStyle) => string[]): string[] {
+  const indent = large[0] === undefined ? 0 : widthOf(large[0]) + 3;
+  const lines = render({ ...style, width: style.width - indent });
+  const { length } = lines.length > large.length ? lines : large;
+  return Array.from({ length }, (_, y) => fitToWidth(large[y] ?? '', indent) + (lines[y] ?? ''));
+}
+
+/** The large number is the estimate. Its scale gives way to text that wraps. */
 export function renderStanding(standing: Standing, style: TextStyle): string[] {
-  const { readiness, strip } = standing;
-  const { expected, low, high } = readiness;
-  if (nameVerdict(readiness) === 'early' || expected === null || low === null || high === null)
-    return renderWait(standing, style);
+  const { theme, translations } = style;
+  const estimate = findEstimate(standing.readiness);
+  if (!estimate)
+    return standing.isExamDay
+      ? [theme.strong(translations.format('home.goodLuck'))]
+      : renderWait(standing, style, theme.strong);
 
-  const indent = ' '.repeat(widthOf(`${renderLargeNumber(expected, style.theme)[0]}   `));
-  const beside = { ...style, width: style.width - indent.length };
-  const [verdict = '', ...advice] = renderVerdict(readiness, beside);
-  const [third = '', ...rest] = [...advice, ...(strip ? [renderDayStrip(strip, beside)] : [])];
+  return renderBeside(renderLargeNumber(estimate.expected, theme), style, (beside) => {
+    const title = translations.format('estimate.title', { ...estimate });
+    const lines = [...wrapText(title, beside.width), ...renderVerdict(standing, beside)];
+    const width = Math.min(maxScaleWidth, beside.width - 2);
+    return lines.length > 2 ? lines : [...lines, renderEstimateScale(estimate, { ...beside, width })];
+  });
+}
 
-  // The scale takes the room that the first two lines leave.
-  const figure = renderFigure(
-    {
-      value: expected,
-      lines: [style.translations.format('estimate.title', { low, high }), verdict],
-      renderSide: (width) => renderEstimateScale({ expected, low, high }, { ...style, width }),
-    },
-    style,
-  );
-  return [...figure.with(2, figure[2] + third), ...rest.map((line) => indent + line)];
+/** The estimate keeps its range, the pass mark and its verdict, so that the tick does not read as a passed exam. */
+export function renderDayEnd(standing: Standing, end: DayEnd, style: TextStyle): string[] {
+  const { theme, translations } = style;
+  const estimate = findEstimate(standing.readiness);
+  const name = standing.isExamDay ? 'goodLuck' : end.hasUnsolved ? 'dayOver' : 'dayDone';
+  const text = translations.format(`home.${name}`, { n: end.number });
+  const heading = theme.strong(end.hasUnsolved ? text : theme.success(text));
+
+  return renderBeside(end.gains.length > 0 ? renderLargeTick(theme) : [], style, (beside) => {
+    if (!estimate) return [heading, ...(standing.isExamDay ? [] : renderWait(standing, beside))];
+
+    const rise = end.lowerEstimate === undefined ? '' : `${end.lowerEstimate} → `;
+    const score = translations.format('estimate.score', { score: rise + estimate.expected });
+    const range = translations.format('estimate.range', { ...estimate, pass: passMark });
+    const lines = widthOf(score + range) < beside.width ? [`${score} ${range}`] : [score, range];
+    return [heading, ...lines, ...renderVerdict(standing, beside)];
+  });
 }
 
 const labelWidth = 4;

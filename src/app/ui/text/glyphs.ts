@@ -25,15 +25,20 @@ export function renderMark(name: MarkName, theme: Theme): string {
 }
 
 /** In the order in which they fill a bar. */
-export const cellKinds = ['threeStars', 'tried', 'lostPoints', 'notTried'] as const;
+export const cellKinds = ['threeStars', 'star', 'lostPoints', 'noStar'] as const;
 
 export type CellKind = (typeof cellKinds)[number];
 
 /** Renders a skill's cell in the bar of its domain. Its shape shows the kind without colors. */
-export function renderCell(kind: CellKind, theme: Theme): string {
-  if (kind === 'threeStars' || kind === 'tried') return theme.success(kind === 'tried' ? '□' : '■');
+export function renderCell(kind: CellKind, theme: Theme, color = theme.success): string {
+  if (kind === 'threeStars' || kind === 'star') return color(kind === 'star' ? '□' : '■');
   return renderMark(kind === 'lostPoints' ? 'failed' : 'none', theme);
 }
+
+export const renderGainMark = (isFull: boolean, theme: Theme): string => theme.success(isFull ? '●' : '○');
+
+export const renderArrow = (length: number, isHeavy: boolean, theme: Theme): string =>
+  theme.success(length > 1 ? `${(isHeavy ? '━' : '─').repeat(length - 1)}►` : '→');
 
 export const renderStars = (stars: number, theme: Theme, total = maxStars): string =>
   theme.success('★'.repeat(stars)) + theme.quiet('☆'.repeat(total - stars));
@@ -63,6 +68,12 @@ export function renderLargeNumber(value: number, theme: Theme, style: GlyphStyle
   if (theme.isAscii) return [' '.repeat(text.length), style(theme.strong(text)), ' '.repeat(text.length)];
   return largeDigits.map((digits) => style([...text].map((digit) => digits[Number(digit)]).join(' ')));
 }
+
+const largeTick = ['       ▄█▀', '▀█▄  ▄█▀  ', '  ▀██▀    '];
+
+/** Returns three rows of equal width, or none in ASCII. */
+export const renderLargeTick = (theme: Theme): string[] =>
+  theme.isAscii ? [] : largeTick.map((row) => theme.success(row));
 
 export const markOfPoints = (points: number): 'passed' | 'partial' | 'failed' =>
   points >= 100 ? 'passed' : points > 0 ? 'partial' : 'failed';

@@ -13,27 +13,35 @@ const columnOf = (score: number, width: number): number => Math.round((score / 1
 const styleRuns = (glyphs: string, styleOf: (glyph: string) => GlyphStyle): string =>
   glyphs.replace(/(.)\1*/g, (run, glyph) => styleOf(glyph)(run));
 
-function renderScale(glyphAt: (x: number) => string, color: GlyphStyle, style: TextStyle): [string, string] {
-  const { theme, translations, width } = style;
-  const passColumn = columnOf(passMark, width);
-  const glyphs = Array.from({ length: width }, (_, x) => (x === passColumn ? '┃' : glyphAt(x))).join('');
-  const label = translations.format('estimate.pass', { pass: passMark });
-  const labels = `${fitToWidth('0', Math.max(2, passColumn + 2 - widthOf(label)))}${label}`;
+function renderScale(glyphAt: (x: number) => string, color: GlyphStyle, { theme, width }: TextStyle): string {
+  const glyphs = Array.from({ length: width }, (_, x) => (x === columnOf(passMark, width) ? '┃' : glyphAt(x))).join('');
+  return styleRuns(glyphs, (glyph) => (glyph === '─' ? theme.quiet : glyph === '┃' ? String : color));
+}
+
+const formatPassMark = ({ translations }: TextStyle): string =>
+  translations.format('estimate.pass', { pass: passMark });
+
+/** The bar, followed by the pass mark. An estimate in the column of the pass mark is drawn on its own side of it. */
+export function renderEstimateScale({ expected, low, high }: ScoreRange, style: TextStyle): string {
+  const { theme } = style;
+  const label = formatPassMark(style);
+  const width = style.width - widthOf(label) - 1;
+  const at = (score: number): number => columnOf(score, width);
+  const dot = at(expected) + (at(expected) !== at(passMark) ? 0 : expected < passMark ? -1 : 1);
+  const glyphAt = (x: number): string => (x === dot ? '●' : x >= at(low) && x <= at(high) ? '━' : '─');
+  return `${renderScale(glyphAt, theme.accent, { ...style, width })} ${theme.quiet(label)}`;
+}
+
+/** Returns the bar and its labels. */
+export function renderScoreScale(score: number, color: GlyphStyle, style: TextStyle): [string, string] {
+  const { theme, width } = style;
+  const label = formatPassMark(style);
+  const labels = `${fitToWidth('0', Math.max(2, columnOf(passMark, width) + 2 - widthOf(label)))}${label}`;
   return [
-    styleRuns(glyphs, (glyph) => (glyph === '─' ? theme.quiet : glyph === '┃' ? String : color)),
+    renderScale((x) => (score > 0 && x <= columnOf(score, width) ? '━' : '─'), color, style),
     theme.quiet(alignLeftRight(labels, '100', width)),
   ];
 }
-
-/** Returns the bar and its labels. An estimate in the column of the pass mark is drawn on its own side of it. */
-export function renderEstimateScale({ expected, low, high }: ScoreRange, style: TextStyle): [string, string] {
-  const at = (score: number): number => columnOf(score, style.width);
-  const dot = at(expected) + (at(expected) !== at(passMark) ? 0 : expected < passMark ? -1 : 1);
-  return renderScale((x) => (x === dot ? '●' : x >= at(low) && x <= at(high) ? '━' : '─'), style.theme.accent, style);
-}
-
-export const renderScoreScale = (score: number, color: GlyphStyle, style: TextStyle): [string, string] =>
-  renderScale((x) => (score > 0 && x <= columnOf(score, style.width) ? '━' : '─'), color, style);
 
 /** The column of the target in a bar of `renderTargetBar`. */
 export const targetColumnOf = (width: number): number => Math.round(width * 0.68);

@@ -38,15 +38,18 @@ export function findFirstSkill({ skills }: DomainSkills, planned: readonly strin
   return lost ?? next ?? skills.toSorted((a, b) => a.stars - b.stars)[0];
 }
 
-function classifyCell({ id, stars, hasLostPoints }: RatedSkill, tried: ReadonlySet<string>): CellKind {
+function classifyCell({ stars, hasLostPoints }: RatedSkill): CellKind {
   if (hasLostPoints) return 'lostPoints';
-  return stars >= fullCellStars ? 'threeStars' : tried.has(id) ? 'tried' : 'notTried';
+  return stars >= fullCellStars ? 'threeStars' : stars > 0 ? 'star' : 'noStar';
 }
 
-/** The cells are sorted, so that a bar fills from the left. In a narrow window, they have no gaps. */
+/**
+ * The cells are sorted, so that a bar fills from the left. In a narrow window, they have no gaps. `gained` are the
+ * IDs of the skills that have gained a star today.
+ */
 export function renderDomainBars(
   skills: readonly RatedSkill[],
-  tried: ReadonlySet<string>,
+  gained: ReadonlySet<string>,
   { theme, translations, width }: TextStyle,
   selected?: ExamDomain,
 ): string[] {
@@ -57,10 +60,10 @@ export function renderDomainBars(
   const gap = labelWidth + 2 * longest + 4 <= width ? ' ' : '';
 
   return domains.map((row, y) => {
-    const kinds = row.skills.map((skill) => classifyCell(skill, tried));
-    const cells = kinds
-      .sort((a, b) => cellKinds.indexOf(a) - cellKinds.indexOf(b))
-      .map((kind) => renderCell(kind, theme));
+    const cells = row.skills
+      .map((skill) => ({ kind: classifyCell(skill), isNew: gained.has(skill.id) }))
+      .sort((a, b) => cellKinds.indexOf(a.kind) - cellKinds.indexOf(b.kind) || Number(a.isNew) - Number(b.isNew))
+      .map(({ kind, isNew }) => renderCell(kind, theme, isNew ? theme.accent : theme.success));
     const label = fitToWidth(labels[y] ?? '', labelWidth);
     const start = row.domain === selected ? `${renderMark('selected', theme)} ${theme.selected(label)}` : `  ${label}`;
     return `${start}  ${cells.join(gap)}`;
@@ -72,9 +75,15 @@ const renderLegendEntry = (kind: CellKind, { theme, translations }: TextStyle): 
 
 export const renderLostPoints = (style: TextStyle): string => renderLegendEntry('lostPoints', style);
 
-export const renderBarLegend = (skills: readonly RatedSkill[], style: TextStyle): string =>
-  [
-    renderLegendEntry('tried', style),
+export function renderBarLegend(skills: readonly RatedSkill[], gained: ReadonlySet<string>, style: TextStyle): string {
+  const { theme, translations } = style;
+  const hasNewCell = theme.hasColor && skills.some(({ id, hasLostPoints }) => gained.has(id) && !hasLostPoints);
+  return [
+    renderLegendEntry('star', style),
     renderLegendEntry('threeStars', style),
+    ...(hasNewCell
+      ? [`${renderCell('threeStars', theme, theme.accent)} ${theme.accent(translations.format('map.gainedToday'))}`]
+      : []),
     ...(skills.some(({ hasLostPoints }) => hasLostPoints) ? [renderLostPoints(style)] : []),
   ].join('  ');
+}

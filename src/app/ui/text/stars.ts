@@ -1,4 +1,4 @@
-// Renders the stars that a result or a day has earned.
+// Renders the stars that a result has earned.
 import type { SkillChange } from '#practice/progress/study/index.ts';
 import { renderStars } from './glyphs.ts';
 import { formatShortName } from './skillBars.ts';
@@ -8,11 +8,10 @@ import { widthOf } from './width.ts';
 export const sumGains = (skills: readonly SkillChange[]): number => skills.reduce((sum, { gain }) => sum + gain, 0);
 
 /** Empty if no star was gained. */
-export const formatStarCount = (gain: number, { theme }: Pick<TextStyle, 'theme'>): string =>
-  gain > 0 ? theme.success(`+${gain} ★`) : '';
-
-export const formatStarGain = (skills: readonly SkillChange[], style: Pick<TextStyle, 'theme'>): string =>
-  formatStarCount(sumGains(skills), style);
+export function formatStarGain(skills: readonly SkillChange[], { theme }: Pick<TextStyle, 'theme'>): string {
+  const gain = sumGains(skills);
+  return gain > 0 ? theme.success(`+${gain} ★`) : '';
+}
 
 /** The gain, followed by the skills that the result was about. Those that have gained come first. */
 export function renderStarFigure(skills: readonly SkillChange[], style: TextStyle): string[] {

@@ -2,6 +2,7 @@
 import type { Instant } from '#lib/sim/index.ts';
 import type { Skill } from '../../labs/index.ts';
 import type { ScoreRange } from './estimate.ts';
+import { type Gain, listGains } from './gains.ts';
 import type { StudyModel } from './model.ts';
 import { countWonBack } from './openLosses.ts';
 import { listMissingEvidence, minEstimateTasks } from './requirements.ts';
@@ -33,6 +34,8 @@ export interface ProgressChanges {
   isFirstLab?: true;
   /** The number of open losses that the subject has closed. */
   wonBack: number;
+  /** What a lab or a test has gained. */
+  gain?: Gain;
 }
 
 /** The results of a subject, and the time of the last one. Later results are ignored. */
@@ -92,11 +95,14 @@ export function computeChanges(model: StudyModel, subject: ChangeSubject): Progr
     return isKnownWell ? estimate.scoreOf() : undefined;
   };
   const after = model.estimate.results.some(results.includes) ? scoreWith(isKnownAfter) : undefined;
-  const best = subject.kind === 'lab' || subject.kind === 'test' ? findBestTime(model, results) : undefined;
+  const isTask = subject.kind === 'lab' || subject.kind === 'test';
+  const best = isTask ? findBestTime(model, results) : undefined;
+  const gain = isTask ? listGains(model).find(({ result }) => results.includes(result)) : undefined;
   const firstLab = model.history.results.find(({ kind, points }) => kind === 'lab' && points === 100);
   return {
     skills: listSkillChanges(model, subject),
     wonBack: countWonBack(model, results.includes),
+    ...(gain && { gain }),
     ...(after && { estimate: { before: scoreWith(isKnownBefore), after } }),
     ...(best !== undefined && { best }),
     ...(subject.kind === 'lab' && firstLab && results.includes(firstLab) && { isFirstLab: true }),

@@ -172,7 +172,10 @@ export class TaskHistory {
 
     // Reading the solution and then resetting is one try, not two failures.
     const earlier = this.unchecked.get(lab.id);
-    if (earlier && startedAt - earlier.at < dayLength) this.found.results.delete(earlier);
+    if (earlier && startedAt - earlier.at < dayLength) {
+      this.found.results.delete(earlier);
+      result.isAided ||= earlier.isAided;
+    }
     this.found.results.add(result);
     if (unchecked) this.unchecked.set(lab.id, result);
     else this.unchecked.delete(lab.id);

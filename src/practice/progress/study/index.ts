@@ -11,6 +11,7 @@ export {
 export { type DayFact, listDayFacts } from './dayFacts.ts';
 export type { ScoreRange } from './estimate.ts';
 export { chooseFinalCheckTask, countRecentFinalChecks, finalCheckItem } from './finalChecks.ts';
+export { type Gain, isFullGain, listGains } from './gains.ts';
 export type { LabRecommendation } from './labPicker.ts';
 export { findLesson, findLessonLoss } from './lessons.ts';
 export { listHeldLabs, nameExam } from './mockExams.ts';
@@ -34,12 +35,14 @@ export {
   type StudyPlan,
 } from './plan.ts';
 export {
+  countTutorials,
   findExamMinutes,
   isPending,
   isRequired,
   isTakingCourse,
   type PlanItem,
   planLesson,
+  type TutorialCount,
   targetOf,
 } from './planItems.ts';
 export { computeReadiness, type DomainReadiness, estimateScoreAt, type Readiness } from './readiness.ts';
@@ -83,7 +86,7 @@ export {
   groupRunsByDrill,
   isLabDue,
 } from './standings.ts';
-export { listStarGains, maxStars, sumStars } from './stars.ts';
+export { maxStars, sumStars } from './stars.ts';
 export { findTestInDomain, findUnseenIncident, findWeeklySeed, shuffleSkills } from './tests.ts';
 export { listTriedSkills } from './unmet.ts';
 export {

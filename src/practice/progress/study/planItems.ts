@@ -74,6 +74,15 @@ export function listNeededTutorials(model: StudyModel): Tutorial[] {
 export const isTakingCourse = (model: StudyModel): boolean =>
   model.progress.goal?.experience === 'new' && listNeededTutorials(model).length > 0;
 
+export type TutorialCount = { count: number; total: number };
+
+/** The finished tutorials, including those that the user has tested out of. */
+export function countTutorials({ sources, tutorialResults }: StudyModel): TutorialCount {
+  const tutorials = listAvailableTutorials(sources);
+  const finished = tutorials.filter(({ id }) => tutorialResults.some((result) => result.id === id));
+  return { count: finished.length, total: tutorials.length };
+}
+
 /** The labs that the user had solved before today, also with the solution. */
 function listSolvedLabs({ tasks, sources, dayStart }: StudyModel): Lab[] {
   const solved = tasks.filter(({ kind, points, at }) => kind === 'lab' && points === 100 && at < dayStart);

@@ -24,6 +24,8 @@ export interface ScoredTask extends PracticeResult {
   points: number;
   /** The user had seen the solution. */
   helped: boolean;
+  /** The user had taken a hint or seen the solution, also before resetting the task. */
+  isAided: boolean;
   withdrawn: boolean;
   /** The test or exam task was at most displayed. */
   isUntouched: boolean;
@@ -51,6 +53,7 @@ export function scoreAttempt(attempt: LabAttempt, lab: TaskOutline): ScoredTask 
     at,
     points,
     helped,
+    isAided: helped || hints > 0,
     withdrawn: attempt.withdrawn === true,
     isUntouched: attempt.untouched === true,
     cost: ((100 - points) * target) / examMinutes,

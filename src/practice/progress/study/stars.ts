@@ -15,7 +15,7 @@ export interface StarGain {
 }
 
 /** A tutorial has one result, with the date of its latest run, but it earned its star in the first. Testing out earns none. */
-const listFirstTutorialRuns = ({ sources, tutorialResults, progress, now }: StudyModel): SkillResult[] =>
+export const listFirstTutorialRuns = ({ sources, tutorialResults, progress, now }: StudyModel): SkillResult[] =>
   sources.tutorials().flatMap((tutorial) => {
     const at = progress.tutorials?.[tutorial.id]?.firstFinishedAt;
     if (at === undefined) return tutorialResults.filter(({ id, isTestedOut }) => id === tutorial.id && !isTestedOut);

@@ -68,7 +68,10 @@ describe('an open loss', () => {
     student.complete(retest!);
     expect(listLosses(student)).toEqual([]);
     expect(student.progress.changesOf({ kind: 'test', id: retest!.id }).wonBack).toBe(1);
-    expect(student.progress.snapshot().listDayFacts()[0]).toEqual({ kind: 'wonBack', count: 1 });
+    expect(student.progress.snapshot().todaysGains[0]).toMatchObject({
+      kind: 'closedLoss',
+      result: { id: retest!.id },
+    });
   });
 
   it('opens the day with one retest, and leaves the others behind what is new', () => {

@@ -1,31 +1,28 @@
-// Divides the rows of the home screen among the figure, the list of the day, the slips and the skills.
+// Divides the rows of the home screen among the figure, the gains, the list of the day, the slips and the skills.
 import { Box } from 'ink';
 import { type ComponentProps, useEffect, useState } from 'react';
-import type { DayFact, SkillChange, StudyPlan } from '#practice/progress/study/index.ts';
 import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
+import type { TerminalSize } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
-import { renderDayFacts } from '../../text/dayFacts.ts';
-import { type DayStrip, hasDayStrip } from '../../text/dayStrip.ts';
-import { describeExamDay, renderStanding, renderTrend } from '../../text/estimate.ts';
+import { type DayEnd, renderTrend } from '../../text/estimate.ts';
 import { nameVerdict } from '../../text/readiness.ts';
 import { groupByDomain, type RatedSkill } from '../../text/skillBars.ts';
-import type { TextStyle } from '../../text/textStyle.ts';
-import { alignLeftRight, widthOf } from '../../text/width.ts';
 import { DomainPanel, type SkillSelection } from './domainPanel.tsx';
+import { type DayGains, GainPanel, measureGainPanel, pushesOutSkills } from './gainPanel.tsx';
 import { measureSkillList, SkillList } from './skillList.tsx';
 import { SkillPanel } from './skillPanel.tsx';
 import { SlipPanel } from './slipPanel.tsx';
-import { type DayList, measureDayList, renderDayDone, TodayPanel } from './todayPanel.tsx';
+import { type DayList, measureDayList, TodayPanel } from './todayPanel.tsx';
+import { addDaysLeft, type HomeTop, renderTop } from './top.ts';
 
 export interface HomeContent extends Pick<DayList, 'plan' | 'tomorrow'> {
   snapshot: ProgressSnapshot;
-  /** All skills, with today's gains. */
-  changes: readonly SkillChange[];
-  /** What the day has changed, once its list is done. */
-  facts: readonly DayFact[];
+  gained: SkillSelection['gained'];
+  /** Set once today's list is done. */
+  dayEnd: (DayEnd & DayGains) | undefined;
 }
 
 interface BodyProps {
@@ -47,78 +44,74 @@ const skillListWidth = 64;
 const trendWidth = 44;
 const maxTrendRows = 10;
 
+const hasTrend = ({ columns, rows }: TerminalSize): boolean => columns >= 160 && rows >= 45;
+
 /** Empty at first, because estimating the earlier days would delay the first frame. */
-function useHistory(snapshot: ProgressSnapshot, hasTrend: boolean): DailyEstimate[] {
+function useHistory(snapshot: ProgressSnapshot, isShown: boolean): DailyEstimate[] {
   const [history, setHistory] = useState<DailyEstimate[]>([]);
   useEffect(() => {
-    if (!hasTrend || nameVerdict(snapshot.readiness) === 'early') return undefined;
+    if (!isShown || nameVerdict(snapshot.readiness) === 'early') return undefined;
     const timer = setTimeout(() => setHistory(snapshot.listHistory()));
     return () => clearTimeout(timer);
-  }, [snapshot, hasTrend]);
-  return hasTrend ? history : [];
+  }, [snapshot, isShown]);
+  return isShown ? history : [];
 }
 
-/** A past day is done if it has practice, as in the streak. */
-function buildDayStrip({ plan, snapshot: { today, practiceDays }, tomorrow }: HomeContent): DayStrip | undefined {
-  const past = [today - 2, today - 1].filter((day) => practiceDays.includes(day));
-  return hasDayStrip(plan) ? { plan, doneDays: tomorrow ? [...past, today] : past } : undefined;
-}
-
-/** The header of a narrow window has no room for the days that are left, so they go above the figure or beside it. */
-function addDaysLeft(top: readonly string[], plan: StudyPlan, style: TextStyle): string[] {
-  const text = describeExamDay(plan, style);
-  const y = text ? top.findIndex((line) => widthOf(line + text) + 2 <= style.width) : -1;
-  return top.map((line, i) => (i === y ? alignLeftRight(line, style.theme.quiet(text), style.width) : line));
-}
-
-/** The longest form that leaves the list its rows. */
-function chooseTop(
-  figure: readonly string[],
-  notes: readonly string[],
-  room: { needed: number; list: number },
-): string[] {
-  const roomy = ['', ...figure, ...(notes.length > 0 ? ['', ...notes] : [])];
-  const tight = ['', ...figure, ...notes];
-  return roomy.length <= room.needed ? roomy : tight.length <= room.list ? tight : tight.slice(1);
-}
+/** Unless a row is spare, `below` covers the blank row above the next panel. */
+const Top = ({ lines, below, hasSpareRow }: HomeTop & { hasSpareRow?: boolean }) => (
+  <Lines lines={[...lines, below]} marginLeft={2} marginBottom={below && hasSpareRow ? 0 : -1} />
+);
 
 const measureBars = ({ skills }: SkillSelection): number => panelRows + groupByDomain(skills).length;
 
-/** If rows are short, the list of the day pushes out the bars. */
-export function HomeBody({ content, day, slips, selection }: BodyProps) {
-  const app = useApp();
-  const { size } = app;
-  const hasTrend = size.columns >= 160 && size.rows >= 45;
-  const { readiness, coursePosition } = content.snapshot;
-  const history = useHistory(content.snapshot, hasTrend);
-  const body = bodyHeight(size) - 1;
-  const style = app.textStyle(size.columns - 4);
+/** Divides the rows that the top leaves. If they are short, the list of the day and the gains push out the bars. */
+function divideRows(size: TerminalSize, figure: number, { content, day, slips, selection }: BodyProps) {
   const list = measureDayList(day);
+  const minList = Math.min(minListHeight, list.list);
   const slipHeight = slips.slips.length > 0 ? panelRows + slips.slips.length : 0;
-  const hasBars = body - figureRows - slipHeight - measureBars(selection) >= minListHeight;
-  const free = body - slipHeight - (hasBars ? measureBars(selection) : 0);
+  const allGains = content.dayEnd ? measureGainPanel(content.dayEnd) : 0;
+  const body = bodyHeight(size) - 1 - slipHeight;
+  const fitsBars = body - figure - allGains - measureBars(selection) >= (day.tomorrow ? minList : minListHeight);
+  const hasBars = fitsBars && !(content.dayEnd && pushesOutSkills(content.dayEnd));
+  const free = body - (hasBars ? measureBars(selection) : 0);
 
-  const notes = day.tomorrow ? [...renderDayDone(day.plan, style), ...renderDayFacts(content.facts, style)] : [];
-  const strip = buildDayStrip(content);
-  const top = chooseTop(renderStanding({ readiness, coursePosition, strip }, style), notes, {
-    needed: free - list.needed - day.finished.length,
-    list: free - list.list,
-  }).slice(0, Math.max(figureRows, free - minListHeight));
+  const hasMargin = free - figure - Math.min(allGains, panelRows + 1) > list.list;
+  const top = Math.min(figure + Number(hasMargin), Math.max(figureRows, free - minList));
+  // The blank row above the footer gives way to the last row of a list.
+  const needed = allGains + (day.finished.length > 0 ? list.needed + day.finished.length : list.list);
+  const left = free - top + Number(free - top < needed);
+  const gainRoom = Math.min(allGains, left - list.list);
+  const gains = gainRoom > panelRows ? gainRoom : 0;
 
-  const left = free - top.length;
-  // The blank row above the footer gives way to the last row of the list.
-  const room = left < (day.finished.length > 0 ? list.needed + day.finished.length : list.list) ? left + 1 : left;
-  const gaps = slipHeight > 0 ? 2 : 1;
-  const trendHeight = hasTrend ? Math.min(room - gaps, panelRows + maxTrendRows + 1) : 0;
+  const room = left - gains;
+  const otherPanels = Number(gains > 0) + Number(slipHeight > 0) + Number(hasBars);
+  const gaps = otherPanels + Number(day.tomorrow !== undefined);
+  const trendHeight = hasTrend(size) ? Math.min(room - gaps, panelRows + maxTrendRows + 1) : 0;
   const wanted = Math.max(list.full + day.finished.length, trendHeight);
   const gap = isWide(size) && room - gaps >= Math.min(wanted, list.full) ? 1 : 0;
-  const height = Math.min(room - gap * gaps, wanted);
+  const listRoom = room - gap * otherPanels;
+  const height = Math.min(listRoom, wanted + (day.tomorrow ? gap : 0));
+  return { hasMargin, top, gains, height, gap, hasBars, hasSpareRow: listRoom > height };
+}
+
+export function HomeBody(props: BodyProps) {
+  const { content, day, slips, selection } = props;
+  const app = useApp();
+  const { size } = app;
+  const history = useHistory(content.snapshot, hasTrend(size));
+  const { lines, below } = renderTop(app, content);
+  const { hasMargin, top, gains, height, gap, hasBars, hasSpareRow } = divideRows(size, lines.length, props);
   const trend = renderTrend(history, Math.min(maxTrendRows, height - panelRows - 1), app.textStyle(trendWidth));
   const width = size.columns - 2 - (trend.length > 0 ? trendWidth + 3 : 0);
 
   return (
     <>
-      <Lines lines={isWide(size) || strip ? top : addDaysLeft(top, day.plan, style)} marginLeft={2} />
+      <Top
+        lines={addDaysLeft(app, (hasMargin ? ['', ...lines] : lines).slice(0, top), content)}
+        below={below}
+        hasSpareRow={hasSpareRow}
+      />
+      {gains > 0 && content.dayEnd && <GainPanel {...content.dayEnd} height={gains} gap={gap} />}
       <Box columnGap={3} flexShrink={0}>
         <TodayPanel day={day} width={width} height={height} isFocused={!slips.selected} />
         {trend.length > 0 && (
@@ -127,7 +120,7 @@ export function HomeBody({ content, day, slips, selection }: BodyProps) {
           </Panel>
         )}
       </Box>
-      {slipHeight > 0 && <SlipPanel {...slips} gap={gap} />}
+      {slips.slips.length > 0 && <SlipPanel {...slips} gap={gap} />}
       {hasBars && <DomainPanel {...selection} gap={gap} />}
     </>
   );
@@ -140,8 +133,8 @@ export function HomeBody({ content, day, slips, selection }: BodyProps) {
 export function SkillsBody({ content, selection, detail }: SkillsBodyProps) {
   const app = useApp();
   const { size } = app;
-  const style = app.textStyle(size.columns - 4);
-  const top = ['', ...renderStanding(content.snapshot, style)];
+  const { lines, below } = renderTop(app, content);
+  const top = ['', ...lines];
   const height = Math.min(bodyHeight(size), measureSkillList(selection));
   const hasTop = bodyHeight(size) - height >= top.length;
   const hasBars = bodyHeight(size) - height - top.length > measureBars(selection);
@@ -152,10 +145,16 @@ export function SkillsBody({ content, selection, detail }: SkillsBodyProps) {
 
   return (
     <>
-      {hasTop && <Lines lines={hasBoth ? top : addDaysLeft(top, content.plan, style)} marginLeft={2} />}
+      {hasTop && <Top lines={addDaysLeft(app, top, content)} below={below} />}
       <Box columnGap={3} flexShrink={0}>
         {(hasBoth || !detail.isFocused) && (
-          <SkillList {...selection} isFocused={!detail.isFocused} width={listWidth} height={height} />
+          <SkillList
+            {...selection}
+            tried={content.snapshot.tried}
+            isFocused={!detail.isFocused}
+            width={listWidth}
+            height={height}
+          />
         )}
         {(hasBoth || detail.isFocused) && <SkillPanel {...detail} width={detailWidth} height={height} />}
       </Box>

@@ -1,5 +1,4 @@
 // The Skills panel of Home: one bar for each domain.
-import type { SkillChange } from '#practice/progress/study/index.ts';
 import type { LossView } from '#practice/session/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Region } from '../../frame/layout.tsx';
@@ -12,13 +11,11 @@ import {
   renderBarLegend,
   renderDomainBars,
 } from '../../text/skillBars.ts';
-import { formatStarGain } from '../../text/stars.ts';
 
 export interface SkillSelection {
   skills: readonly RatedSkill[];
-  tried: ReadonlySet<string>;
-  /** With today's gains. */
-  changes: readonly SkillChange[];
+  /** The IDs of the skills that have gained a star today. */
+  gained: ReadonlySet<string>;
   /** The IDs of the skills that the plan has next, in its order. */
   planned: readonly string[];
   selected: RatedSkill | undefined;
@@ -29,15 +26,7 @@ export interface SkillSelection {
 }
 
 /** `gap` is the number of blank rows below the title line. A click opens the skills of that domain. */
-export function DomainPanel({
-  skills,
-  tried,
-  changes,
-  planned,
-  selected,
-  onSelect,
-  gap,
-}: SkillSelection & { gap: number }) {
+export function DomainPanel({ skills, gained, planned, selected, onSelect, gap }: SkillSelection & { gap: number }) {
   const app = useApp();
   const style = useTextStyle();
   const click = ({ y }: { y: number }): void => {
@@ -46,17 +35,14 @@ export function DomainPanel({
     if (skill) onSelect(skill);
   };
 
-  const gain = formatStarGain(changes, style);
-  const title = [
-    app.theme.strong(app.translate(selected ? 'map.domains' : 'map.title')),
-    app.translate('map.triedCount', { count: tried.size, total: skills.length }),
-    gain && `${gain} ${app.theme.quiet(app.translate('estimate.today'))}`,
-  ];
-
   return (
-    <Panel title={title.filter(Boolean).join('  ')} note={renderBarLegend(skills, style)} gaps={[1, gap]}>
+    <Panel
+      title={app.translate(selected ? 'map.domains' : 'map.title')}
+      note={renderBarLegend(skills, gained, style)}
+      gaps={[1, gap]}
+    >
       <Region onClick={click}>
-        <Lines lines={renderDomainBars(skills, tried, style, selected?.domain)} />
+        <Lines lines={renderDomainBars(skills, gained, style, selected?.domain)} />
       </Region>
     </Panel>
   );

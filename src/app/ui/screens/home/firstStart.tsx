@@ -34,8 +34,7 @@ const maxWidth = 62;
 const logoRows = 4;
 
 /** Bars that fill from the left, as on Home. */
-const chooseLogoCell = (position: number): CellKind =>
-  position < 5 ? 'threeStars' : position < 9 ? 'tried' : 'notTried';
+const chooseLogoCell = (position: number): CellKind => (position < 5 ? 'threeStars' : position < 9 ? 'star' : 'noStar');
 
 function Logo({ skillCount }: { skillCount: number }) {
   const app = useApp();

@@ -1,14 +1,14 @@
 // The home screen: one figure, the list of the day, the slips that recur, and the skills.
 import { useMemo, useState } from 'react';
-import { type RecurringSlip, rankBySkills } from '#practice/progress/study/index.ts';
-import type { LossView } from '#practice/session/index.ts';
+import { type RecurringSlip, rankBySkills, type StudyPlan } from '#practice/progress/study/index.ts';
+import type { LossView, ProgressSnapshot } from '#practice/session/index.ts';
 import type { App, AppScreen, TerminalSize } from '../../context.ts';
 import { type Action, appAction, closeAction, docsAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { selectAction } from '../../frame/list.tsx';
 import { isWide } from '../../frame/panel.tsx';
 import { Screen } from '../../frame/screen.tsx';
-import { describeDay, describeExamDay } from '../../text/estimate.ts';
+import { countDays, describeExamDay } from '../../text/estimate.ts';
 import type { RatedSkill } from '../../text/skillBars.ts';
 import { completeInBackground } from '../results/background.ts';
 import { HomeBody, type HomeContent, SkillsBody } from './body.tsx';
@@ -17,7 +17,7 @@ import { findRepairsRow } from './repairsRow.ts';
 import { type HomeRow, toLossRow } from './rows.ts';
 import { useSkillChoice } from './skillPanel.tsx';
 import { showSlip } from './slipPanel.tsx';
-import { isLeft, isToDo, readToday } from './today.ts';
+import { isLeft, isToDo, isUnsolved, readToday } from './today.ts';
 import { type DayList, useDayList } from './todayPanel.tsx';
 
 type HomeFocus = 'today' | 'skills' | 'detail';
@@ -71,8 +71,8 @@ const listPlannedSkills = ({ plan, tomorrow, snapshot }: HomeContent): string[] 
 
 function Home({ content }: { content: HomeContent }) {
   const app = useApp();
-  const { plan, tomorrow, snapshot, changes } = content;
-  const { tried, losses } = snapshot;
+  const { plan, tomorrow, snapshot, gained } = content;
+  const { losses } = snapshot;
   const { skills } = snapshot.readiness;
   const planned = useMemo(() => listPlannedSkills(content), [content]);
   const [focus, setFocus] = useState<HomeFocus>('today');
@@ -102,9 +102,11 @@ function Home({ content }: { content: HomeContent }) {
     setLoss(loss);
     setFocus('skills');
   };
-  const selection = { skills, tried, changes, losses, planned, selected: skill, selectedLoss, onSelect };
+  const selection = { skills, gained, losses, planned, selected: skill, selectedLoss, onSelect };
   const style = app.textStyle(app.size.columns);
-  const note = isWide(app.size) ? [describeDay(snapshot, style), describeExamDay(plan, style)] : [];
+  const note = isWide(app.size)
+    ? [app.translate('home.day', { n: countDays(snapshot) }), describeExamDay(plan, style)]
+    : [];
 
   return (
     <Screen section="home" note={note.filter(Boolean).join(' · ')} actions={actions} about={['help.home']}>
@@ -121,6 +123,19 @@ function Home({ content }: { content: HomeContent }) {
   );
 }
 
+/** A day without any item has no end. */
+function describeDayEnd({ items }: StudyPlan, snapshot: ProgressSnapshot): HomeContent['dayEnd'] {
+  if (items.length === 0) return undefined;
+
+  return {
+    number: countDays(snapshot),
+    hasUnsolved: items.some(isUnsolved),
+    lowerEstimate: snapshot.findLowerEstimate(),
+    gains: snapshot.todaysGains,
+    facts: snapshot.listDayFacts(),
+  };
+}
+
 export function homeScreen(app: App): AppScreen {
   const { progress } = app.session;
   if (progress.isNewUser) return firstStartScreen(app);
@@ -132,8 +147,8 @@ export function homeScreen(app: App): AppScreen {
     plan,
     snapshot,
     tomorrow,
-    changes: snapshot.listTodaysChanges(),
-    facts: tomorrow ? snapshot.listDayFacts() : [],
+    gained: new Set(snapshot.listTodaysChanges().flatMap(({ id, gain }) => (gain > 0 ? id : []))),
+    dayEnd: tomorrow && describeDayEnd(plan, snapshot),
   };
   // A loss that turns out to be a slip leaves the plan.
   const refresh = (): void => {

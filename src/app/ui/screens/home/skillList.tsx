@@ -18,6 +18,7 @@ import type { SkillSelection } from './domainPanel.tsx';
 
 interface SkillListProps extends SkillSelection {
   selected: RatedSkill;
+  tried: ReadonlySet<string>;
   isFocused: boolean;
   width: number;
   height: number;

@@ -8,10 +8,9 @@ import { List } from '../../frame/list.tsx';
 import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
 import { firstVisibleRow } from '../../frame/scrollView.tsx';
 import { Lines } from '../../frame/text.tsx';
-import { renderMark, renderSegments } from '../../text/glyphs.ts';
+import { renderSegments } from '../../text/glyphs.ts';
 import { renderListRows } from '../../text/listRows.ts';
-import { formatStarCount } from '../../text/stars.ts';
-import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
+import { wrapText } from '../../text/textStyle.ts';
 import { findOpenWork, formatMinutes, type HomeRow, type RepairsRow, toItemRow, toListRows } from './rows.ts';
 import { isDone, isToDo, isUnsolved } from './today.ts';
 
@@ -37,13 +36,6 @@ const createNewDateRow = (app: App): HomeRow => ({
   run: () => app.openSettings('examDate'),
 });
 
-function addStars({ theme }: App, row: HomeRow, count = 0): HomeRow {
-  if (count === 0) return row;
-
-  const stars = formatStarCount(count, { theme });
-  return { ...row, right: row.right ? `${theme.quiet(row.right)}  ${stars}` : stars };
-}
-
 /** Work in progress gets a row unless it is on the list. A submitted test keeps its row until it is continued. */
 export function useDayList(
   plan: StudyPlan,
@@ -67,7 +59,6 @@ export function useDayList(
       item.kind === 'test' && current?.kind === 'test' && toItemRow(app, item).title === open?.title;
     const items = listed.filter((item) => !open || !(isOpen(item) || isRedrawn(item)));
     const done = tomorrow ? [] : plan.items.filter((item) => !listed.includes(item));
-    const stars = snapshot.countStars(done);
     // An exam that has used up the day leaves its repairs as the only work of today.
     const leads = tomorrow !== undefined && repairs?.isOfToday;
     // A missed mock exam is optional, but stays on top.
@@ -81,7 +72,7 @@ export function useDayList(
         ...(repairs && !leads ? [repairs] : []),
         ...last.map((item) => toItemRow(app, item)),
       ],
-      finished: done.map((item, i) => addStars(app, toItemRow(app, item), stars[i])),
+      finished: done.map((item) => toItemRow(app, item)),
     };
   }, [app, plan, tomorrow, snapshot, repairs]);
   const selected =
@@ -91,22 +82,6 @@ export function useDayList(
     rows.find(({ isWaiting }) => !isWaiting) ??
     rows[0];
   return { plan, tomorrow, rows, finished, selected, select };
-}
-
-/** The sentence that ends a day. */
-export function renderDayDone({ items }: StudyPlan, { theme, translations, width }: TextStyle): string[] {
-  const kinds = items.filter(isDone).map(({ kind }) => (kind === 'incident' ? 'lab' : kind));
-  const parts = [...new Set(kinds)].map((kind) =>
-    translations.format(`home.counts.${kind}`, { count: kinds.filter((one) => one === kind).length }),
-  );
-  const list = new Intl.ListFormat(translations.language).format(parts);
-  const { length: count } = items.filter(isUnsolved);
-  const sentences = [
-    kinds.length > 0 && translations.format(count > 0 ? 'home.dayPartlyDone' : 'home.dayDone', { list }),
-    count > 0 && translations.format('home.dayUnsolved', { list: translations.format('home.counts.lab', { count }) }),
-  ];
-  const text = wrapText(sentences.filter(Boolean).join(' '), width - 2);
-  return items.length === 0 ? [] : hangIndent(`${renderMark(count > 0 ? 'partial' : 'passed', theme)} `, text);
 }
 
 /** Counts the finished items unless all of them are shown. */
@@ -130,9 +105,10 @@ export function formatDayProgress(app: App, plan: StudyPlan): string {
 }
 
 /** Today shows further rows if there is room, and tomorrow's list scrolls. */
-const preferredRows = { today: 5, tomorrow: 3 };
-/** The lines of the sentence below the list. */
-const aboutRows = 2;
+const preferredRows = { today: 5, tomorrow: 1 };
+
+/** The lines of the sentence below the list. Tomorrow's items have none. */
+const countAboutRows = ({ tomorrow }: DayList): number => (tomorrow ? 0 : 2);
 
 const countMaxRows = ({ rows, tomorrow }: DayList): number =>
   tomorrow ? Math.min(preferredRows.tomorrow, rows.length) : rows.length;
@@ -141,7 +117,8 @@ const countMaxRows = ({ rows, tomorrow }: DayList): number =>
 export function measureDayList(day: DayList): Record<'list' | 'needed' | 'full', number> {
   const count = Math.max(1, countMaxRows(day));
   const list = panelRows + Math.min(preferredRows.today, count);
-  return { list, needed: list + aboutRows, full: panelRows + count + aboutRows + 2 };
+  const aboutRows = countAboutRows(day);
+  return { list, needed: list + aboutRows, full: panelRows + count + (aboutRows > 0 ? aboutRows + 2 : 0) };
 }
 
 /** Counts the rows below the visible ones, or at the end of the list those above. */
@@ -162,14 +139,15 @@ interface TodayProps {
 export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
   const app = useApp();
   const { tomorrow, rows, selected, select } = day;
+  const aboutRows = countAboutRows(day);
   const visible = Math.min(countMaxRows(day), Math.max(preferredRows.today, height - panelRows - aboutRows));
-  const gap = isWide(app.size) && height > panelRows + visible + aboutRows ? 1 : 0;
+  const gap = isWide(app.size) && height > panelRows + Math.max(1, visible) + aboutRows ? 1 : 0;
   const spare = height - panelRows - gap - visible - aboutRows;
   const finished = spare > 0 ? day.finished.slice(-spare) : [];
   const room = height - panelRows - gap - finished.length;
   const listHeight = Math.min(visible, room);
 
-  const about = wrapText((isFocused && selected?.about) || '', width - 2);
+  const about = wrapText((isFocused && !tomorrow && selected?.about) || '', width - 2);
   const below = rows.length === 0 ? [app.translate('home.nothingPlanned')] : about;
   const margin = room - listHeight > below.length ? 1 : 0;
 

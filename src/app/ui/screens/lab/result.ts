@@ -7,6 +7,7 @@ import { hintAt } from '#practice/session/labs/help.ts';
 import type { App } from '../../context.ts';
 import { closeAction, homeAction } from '../../frame/actions.ts';
 import { formatSpokenDuration, subtractDurations } from '../../text/duration.ts';
+import { formatGain } from '../../text/gains.ts';
 import { markOfPoints } from '../../text/glyphs.ts';
 import { describeFailedRetest } from '../../text/losses.ts';
 import { renderSlipNotes } from '../../text/slips.ts';
@@ -32,7 +33,7 @@ function describeAchievement(app: App, { open, changes }: LabOutcome): string {
   if (changes && 'repair' in open) return app.translate('result.gains.repaired');
   if (changes && open.kind === 'retriedTest') return app.translate('result.gains.repairedTest');
   if (changes?.isFirstLab) return app.translate(isUnaided ? 'result.gains.firstUnaided' : 'result.gains.first');
-  return changes && isUnaided ? app.translate('result.gains.unaided') : '';
+  return changes && !changes.gain && isUnaided ? app.translate('result.gains.unaided') : '';
 }
 
 function describeOutcome(app: App, outcome: LabOutcome): { verdict: string; lines: string[] } {
@@ -53,12 +54,18 @@ function describeOutcome(app: App, outcome: LabOutcome): { verdict: string; line
   const pace = isPartial
     ? ''
     : describeTime(app, { time, best, target: lab.minutes * 60_000, isUnsolved: !score.passed });
-  const gain = isTest ? describeEstimateChange(app, changes) : describeAchievement(app, outcome);
-  const note = caveat ? app.translate(`result.notes.${caveat}`) : gain;
-  const wonBack = isTest && changes?.wonBack ? app.translate('result.gains.wonBack') : '';
+  const detail = isTest ? describeEstimateChange(app, changes) : describeAchievement(app, outcome);
+  const gain = changes?.gain && app.theme.success(formatGain(changes.gain, app.deps.translations));
+  if (gain && changes.gain?.kind === 'closedLoss')
+    return { verdict: `${gain} · ${app.translate('result.gains.wonBack')}`, lines: [verdict, detail || pace] };
+
+  const note = caveat ? app.translate(`result.notes.${caveat}`) : detail;
   return {
-    verdict: [verdict, wonBack].filter(Boolean).join('. '),
-    lines: [pace || app.translate('check.total', { points: Math.floor(score.points) }), note],
+    verdict,
+    lines: [
+      pace || app.translate('check.total', { points: Math.floor(score.points) }),
+      [gain, note].filter(Boolean).join(' · '),
+    ],
   };
 }
 

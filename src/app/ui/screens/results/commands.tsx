@@ -4,7 +4,7 @@ import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
-import { isWide, Panel, panelRows } from '../../frame/panel.tsx';
+import { Panel, panelRows } from '../../frame/panel.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
@@ -17,7 +17,7 @@ import {
   renderCommandNotes,
 } from '../../text/review.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
-import { alignLeftRight, alignRight, fitToWidth } from '../../text/width.ts';
+import { alignRight } from '../../text/width.ts';
 import { startLab } from '../lab/start.ts';
 import { type CommandRow, condenseCommands } from './commandRows.ts';
 
@@ -67,51 +67,22 @@ function formatEffect({ slips }: AttemptReview, row: CommandRow, gain: number, {
   return hasFailed(row) || slips.some(({ command }) => hasCommand(row, command)) ? theme.warning('!') : '';
 }
 
-/** Only a row that has changed the score or caused the mistake has a colored bar. */
-function chooseBarColor(review: AttemptReview, row: CommandRow, { theme }: TextStyle) {
-  const gain = computeGain(review, row);
-  if (gain < 0) return theme.failure;
-  if (hasCommand(row, review.diagnosis?.command)) return theme.warning;
-  return gain > 0 ? theme.success : theme.quiet;
-}
-
-/** From 120 columns, a bar spans the time from each command to the next, and a line marks the target. */
-function listRows(app: App, review: AttemptReview, all: readonly CommandRow[], weight: number, style: TextStyle) {
-  const { theme, translations } = style;
-  const { time } = review;
-  const width = isWide(app.size) ? Math.floor(style.width * 0.36) : 0;
-  const columnOf = (at: number): number => Math.round((at / Math.max(1, time.total, time.target)) * (width - 1));
-  const renderBar = (row: CommandRow, next: CommandRow | undefined): string => {
-    const color = chooseBarColor(review, row, style);
-    const from = columnOf(row[0].at);
-    const to = columnOf(next?.[0].at ?? time.total);
-    const cells = Array.from({ length: width }, (_, x) =>
-      x === from || (x > from && x < to) ? color('━') : x === columnOf(time.target) ? theme.quiet('│') : ' ',
-    );
-    return cells.join('');
-  };
-  const rows = all.map((row, y) => ({
+const listRows = (review: AttemptReview, all: readonly CommandRow[], weight: number, style: TextStyle) =>
+  all.map((row) => ({
     item: row[0].number,
     cells: [
       formatClockDuration(row[0].at),
-      formatCommandLine(row[0], translations),
+      formatCommandLine(row[0], style.translations),
       alignRight(formatEffect(review, row, computeGain(review, row, weight), style), 4),
-      renderBar(row, all[y + 1]),
     ],
   }));
-  const target = translations.format('result.target', { time: formatClockDuration(time.target) });
-  const end = Math.max(columnOf(time.target) + 1, 18);
-  const axis =
-    width > 0 ? [alignRight(theme.quiet(fitToWidth(alignLeftRight('0:00', target, end), width)), style.width)] : [];
-  return { rows, axis };
-}
 
-const columns = ['right', 'fill', 'right', 'left'] as const;
+const columns = ['right', 'fill', 'right'] as const;
 
 export function measureCommands(app: App, review: AttemptReview, advice: CommandAdvice): number {
   const { length: count } = condenseCommands(review);
   const notes = renderAdvice(advice, app.textStyle(app.size.columns - 4));
-  return count === 0 ? 0 : panelRows + count + Number(isWide(app.size)) + notes.length;
+  return count === 0 ? 0 : panelRows + count + notes.length;
 }
 
 interface CommandsPanelProps {
@@ -131,7 +102,7 @@ export function CommandsPanel({ review, advice, selected, onSelect, weight, heig
 
   const style = app.textStyle(app.size.columns - 2);
   const all = selected ? review.commands.map((command): CommandRow => [command]) : condenseCommands(review);
-  const { rows, axis } = listRows(app, review, all, weight, style);
+  const rows = listRows(review, all, weight, style);
   const room = height - panelRows;
   const inner = { ...style, width: style.width - 2 };
   const allNotes = selected ? renderCommandNotes(review, selected, inner) : renderAdvice(advice, inner);
@@ -139,8 +110,7 @@ export function CommandsPanel({ review, advice, selected, onSelect, weight, heig
 
   // With a selection, rows are kept free for its notes, so that the list does not move.
   const spare = room - (selected ? Math.min(4, Math.floor(room / 2)) : notes.length);
-  const hasAxis = spare > Math.min(3, rows.length);
-  const count = Math.min(rows.length, spare - (hasAxis ? axis.length : 0));
+  const count = Math.min(rows.length, spare);
   const { editor } = review.time;
   const facts = [
     review.grading && app.translate('lab.checking'),
@@ -161,7 +131,6 @@ export function CommandsPanel({ review, advice, selected, onSelect, weight, heig
       ) : (
         <Lines lines={renderListRows({ rows, columns }, style.width, style.theme).slice(-count)} />
       )}
-      {hasAxis && <Lines lines={axis} />}
       <Lines lines={notes} marginLeft={2} />
     </Panel>
   );

@@ -157,12 +157,10 @@ export function finishTutorial(
 ): AppScreen {
   const { session } = app;
   const tutorial = session.tutorial.current().lab;
-  const all = session.tutorial.list();
-  const index = all.findIndex((one) => one.tutorial.id === tutorial.id);
   const lost = listLostTaskRows(app, tutorial);
   const isCleaned = session.tutorial.finish();
   const { skills } = session.progress.changesOf({ kind: 'tutorial', id: tutorial.id });
   const outcome = { tutorial, time, isCleaned, skills, answers, rows: listNextRows(app, tutorial, lost) };
-  const position = app.translate('result.tutorialPosition', { n: index + 1, of: all.length });
+  const position = app.translate('home.tutorialCount', session.progress.countTutorials());
   return { view: () => <TutorialResult {...outcome} position={position} /> };
 }
