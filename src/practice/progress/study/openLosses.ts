@@ -86,9 +86,27 @@ function findTaughtDay(
   return Math.min(sources.day(result.at) + tutorialDays, ...days);
 }
 
+/** Searching all results for each loss would take a large part of the time in which Home opens. */
+const subjectIndexes = new WeakMap<readonly TaskResult[], Map<string, TaskResult[]>>();
+
+function indexBySubject(tasks: readonly TaskResult[]): Map<string, TaskResult[]> {
+  const index = new Map<string, TaskResult[]>();
+  for (const task of tasks)
+    for (const subject of listSubjects(task.lab)) {
+      const own = index.get(subject) ?? [];
+      own.push(task);
+      index.set(subject, own);
+    }
+
+  subjectIndexes.set(tasks, index);
+  return index;
+}
+
 /** The results on the subject since the loss. */
-const listLaterResults = ({ tasks }: TaskTimeline, { subject, result }: Loss): TaskResult[] =>
-  tasks.slice(tasks.indexOf(result) + 1).filter(({ lab }) => hasSubject(lab, subject));
+function listLaterResults({ tasks }: TaskTimeline, { subject, result }: Loss): TaskResult[] {
+  const own = (subjectIndexes.get(tasks) ?? indexBySubject(tasks)).get(subject) ?? [];
+  return own.slice(own.indexOf(result) + 1);
+}
 
 /** A lab that was solved with the solution returns on the next day with practice, which is then the day of practice. */
 function findPracticeDay(model: TaskTimeline, loss: Loss): number {
