@@ -1,5 +1,6 @@
 // Tests the screens after a result with a real session. results.proof.tsx has their layout.
 import { expect, it } from 'vitest';
+import { describeTestResult } from '#app/cli/text/resultText.ts';
 import { Computer } from './simulatedUser/computer.ts';
 import { keys } from './window.tsx';
 
@@ -16,7 +17,30 @@ it("says that a repair leaves the test's score as it is", async () => {
   await computer.press('\r');
   const screen = await computer.press(keys.f2);
   computer.quitApp();
-  expect(screen.match(/(?<=100 of 100 points\s+)\S.*/)?.[0]).toBe("Repaired. The test's score stays");
+  expect(screen.match(/(?<=100 of 100 points\s+)\S.*/)?.[0]).toBe("0 → retest Thu · Repaired. The test's score stays");
+});
+
+it('leads the result of a won retest with its gain', async () => {
+  const computer = new Computer();
+  const { session } = computer;
+  session.startTest('gen-rbac-1-1');
+  session.submit();
+  computer.wait(3 * 86_400);
+  session.startTest('gen-rbac-1-1');
+  computer.work('all');
+
+  await computer.openApp();
+  for (const key of ['\r', keys.f2]) await computer.press(key);
+  const screen = await computer.press('\r');
+  computer.quitApp();
+  expect(screen.split('\n').slice(2, 5).map((row) => row.slice(19))).toMatchInlineSnapshot(`
+    [
+      "✓ 0 → 100 · You can now do this without help",
+      "Solved in 0:04",
+      "4:56 under the target",
+    ]
+  `);
+  expect(describeTestResult(session, session.opened(), true)).toMatchInlineSnapshot(`"0 → 100: you can now do this without help. You had recently seen a task like this one, so this test does not change your estimate. It earns 3 stars."`);
 });
 
 it('starts a solved exam task as a new lab', async () => {

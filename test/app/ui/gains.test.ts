@@ -121,14 +121,18 @@ it('draws the arrows as bars if there is room, and half a bar for a repair', () 
 it('ends the text of a finished day with its gains', () => {
   const student = new Student();
   const { progress } = student;
-  progress.setGoal({ experience: 'new', minutes: 10 });
+  progress.setGoal({ experience: 'new', minutes: 20 });
   const readEnd = () => formatPlan(progress.plan(), style, () => progress.snapshot().todaysGains).split('\n\n')[2];
   const [first, ...rest] = progress.plan().items.filter(isPending);
 
   student.complete(first!);
   expect(readEnd()).toBeUndefined();
   for (const item of rest) student.complete(item);
-  expect(readEnd()).toMatchInlineSnapshot();
+  expect(readEnd()).toMatchInlineSnapshot(`
+    "Gained today
+      ● Tutorial  How Kubernetes works  new ━━━━━━━━━━━━━━━━━━━━━━━► done
+    "
+  `);
 });
 
 it.each([

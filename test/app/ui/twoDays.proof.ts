@@ -44,7 +44,7 @@ it.skipIf(!pty || process.platform === 'win32')(
     await first.see('Where do you want to begin?');
     await first.press('\x1b[B\r', 'When is your exam?');
     await first.press('2031-04-14\r', 'How many minutes a day?');
-    await first.press('14\r', /appears here.*▌ Exam +First exam.*Menu/s);
+    await first.press('14\r', /0 of 10 tests.*▌ Exam +First exam.*Menu/s);
     await first.press('\r', 'Start the 25-minute exam?');
     await first.press('\r', 'base:~$');
     await first.press('\x07x', 'Discard the exam');
@@ -55,7 +55,7 @@ it.skipIf(!pty || process.platform === 'win32')(
     await first.press('\r', /TEST .*base:~\$/s);
     await first.press('\x1bOQ', 'Submit?');
     await first.press('\r', /Finish this task from where you stopped.*Enter {2}Finish as a lab/s);
-    await first.press(f6, /After 9 more tests.*Menu/s);
+    await first.press(f6, /1 of 10 tests.*Menu/s);
     const planned = first.listItems('Today');
     expect(planned).not.toEqual([]);
 
@@ -73,7 +73,7 @@ it.skipIf(!pty || process.platform === 'win32')(
     expect(await first.exit()).toBe(0);
 
     const second = startOnDay(home, '2031-03-04');
-    await second.see(/appears here.* Today ─.*Menu/s);
+    await second.see(/1 of 10 tests.* Today ─.*Menu/s);
     expect(second.seen()).toMatch(filledCells);
     expect(second.seen()).not.toContain(' done ');
   },
