@@ -33,14 +33,21 @@ it('leads the result of a won retest with its gain', async () => {
   for (const key of ['\r', keys.f2]) await computer.press(key);
   const screen = await computer.press('\r');
   computer.quitApp();
-  expect(screen.split('\n').slice(2, 5).map((row) => row.slice(19))).toMatchInlineSnapshot(`
+  expect(
+    screen
+      .split('\n')
+      .slice(2, 5)
+      .map((row) => row.slice(19)),
+  ).toMatchInlineSnapshot(`
     [
       "✓ 0 → 100 · You can now do this without help",
       "Solved in 0:04",
       "4:56 under the target",
     ]
   `);
-  expect(describeTestResult(session, session.opened(), true)).toMatchInlineSnapshot(`"0 → 100: you can now do this without help. You had recently seen a task like this one, so this test does not change your estimate. It earns 3 stars."`);
+  expect(describeTestResult(session, session.opened(), true)).toMatchInlineSnapshot(
+    `"0 → 100: you can now do this without help. You had recently seen a task like this one, so this test does not change your estimate. It earns 3 stars."`,
+  );
 });
 
 it('starts a solved exam task as a new lab', async () => {

@@ -68,8 +68,16 @@ it('gains from the first repair of a loss, and from its retest', () => {
   expect(student.progress.changesOf({ kind: 'test', id: lab }).gain?.kind).toBe('closedLoss');
 });
 
-it('counts an easy lab only after a tutorial, whatever the experience is now', () => {
+it('counts an easy lab before the first test', () => {
   const student = new Student();
+  student.attempt(easyLab);
+  student.test(lab, { points: 0 });
+  expect(readGains(student)).toEqual(['new → 100']);
+});
+
+it('counts a later easy lab only after a tutorial, whatever the experience is now', () => {
+  const student = new Student();
+  student.test(lab, { points: 0 });
   student.attempt(easyLab);
   student.sleep();
   student.complete({ kind: 'tutorial', id: 'first' });

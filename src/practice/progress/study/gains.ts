@@ -42,10 +42,11 @@ const dayOf = ({ sources }: StudyModel, { at, futureAt = at }: PracticeResult): 
 
 /**
  * An easy lab counts only for a beginner. The results say who that was, because the setting can change later: a user who
- * has finished a tutorial in the two weeks before, or one that teaches a skill of the lab.
+ * has had no test yet, or has finished a tutorial in the two weeks before or on a skill of the lab.
  */
-function isTooEasy({ progress, tutorialResults }: StudyModel, task: TaskResult): boolean {
+function isTooEasy({ progress, tasks, tutorialResults }: StudyModel, task: TaskResult): boolean {
   if (isTestResult(task) || task.lab.difficulty > 1 || task.lab.faults) return false;
+  if (task.at < (tasks.find(isTestResult)?.at ?? Number.POSITIVE_INFINITY)) return false;
 
   return !tutorialResults.some(({ id, at, skills }) => {
     const finishedAt = Math.min(at, ...listFinishTimes(progress.tutorials?.[id]));

@@ -92,7 +92,6 @@ export { listTriedSkills } from './unmet.ts';
 export {
   explainMissingVim,
   listAvailableDrills,
-  listAvailableTutorials,
   listBlockedDrills,
   listBlockedTutorials,
 } from './vimLessons.ts';
