@@ -171,7 +171,7 @@ home:
 gains:
   title: Gained today
   legend:
-    alone: solved alone
+    alone: gained alone
     withHelp: with help
   from:
     new: new
@@ -389,8 +389,8 @@ map:
   title: Skills
   domains: Domains
   lostPoints: 'lost points'
-  star: a star
-  threeStars: three stars
+  star: 1-2 stars
+  threeStars: 3+ stars
   notTried: not tried
   gainedToday: gained today
   drills:

@@ -345,7 +345,7 @@ map:
   domains: 영역
   lostPoints: '감점됨'
   star: 별 1~2개
-  threeStars: 별 3개
+  threeStars: 3개 이상
   notTried: 시도 안 함
   gainedToday: 오늘 얻음
   drills:
@@ -1899,8 +1899,8 @@ incident:
 gains:
   title: 오늘의 성과
   legend:
-    alone: 혼자 해결
-    withHelp: 도움받아 해결
+    alone: 혼자 낸 성과
+    withHelp: 도움받음
   from:
     new: 처음
     helped: 도움받음

@@ -210,13 +210,13 @@ it('has no large number until ten tasks count, and then the estimate', async () 
   expect(await readTop()).toEqual(['   5 of 10 tests for a score estimate', `   ${'━'.repeat(15)}${'─'.repeat(15)}`]);
 });
 
-const highScale = '     ────────────────────┃─━━━●━━━─── pass 66';
+const highScale = '     ────────────────────┃─━━━●━━━───  ┃ = pass 66';
 
 it.each<[string, Partial<Readiness>, string[]]>([
   [
     'a low score',
     { expected: 52, low: 36, high: 69, missing: [{ kind: 'score', low: 36, needed: 66 }] },
-    ['     Estimated score (36 to 69)', '52   Not ready yet', '     ───────────━━━━━●━━━┃━────────── pass 66'],
+    ['     Estimated score (36 to 69)', '52   Not ready yet', '     ───────────━━━━━●━━━┃━──────────  ┃ = pass 66'],
   ],
   [
     'no timed exam',

@@ -37,13 +37,14 @@ export function renderDayStrip(strip: DayStrip, count: number, style: TextStyle)
   const today = parseDay(plan.today) ?? 0;
 
   const days = listDays(strip, today, count).map((day) => {
-    const gains = day > today ? [] : strip.gains.filter((gain) => gain.day === day).slice(0, 2 * dotsPerRow);
+    const all = day > today ? [] : strip.gains.filter((gain) => gain.day === day);
+    const gains = all.slice(0, 2 * dotsPerRow);
     const dots = gains.map((gain) => renderGainMark(isFullGain(gain), theme));
     const isExam = day - today === plan.daysLeft;
     const hasMock = plan.mockExams.some(({ date }) => date === formatDay(day));
     const name = isExam ? 'CKA' : formatWeekday(day, translations);
     const cells = [
-      ` ${dots.slice(dotsPerRow).join('')}`,
+      ` ${dots.slice(dotsPerRow).join('')}${all.length > gains.length ? theme.success('+') : ''}`,
       dots.length > 0
         ? ` ${dots.slice(0, dotsPerRow).join('')}`
         : center(hasMock ? translations.format('home.mock') : renderMark('none', theme)),

@@ -39,7 +39,7 @@ export interface DayEnd {
 }
 
 const maxBarWidth = 30;
-const maxScaleWidth = 40;
+const maxScaleWidth = 45;
 
 /** There is none until enough tasks count. */
 function findEstimate(readiness: Readiness): ScoreRange | undefined {
@@ -116,8 +116,8 @@ export function renderDayEnd(standing: Standing, end: DayEnd, style: TextStyle):
   return renderBeside(end.gains.length > 0 ? renderLargeTick(theme) : [], style, (beside) => {
     if (!estimate) return [heading, ...(standing.isExamDay ? [] : renderWait(standing, beside))];
 
-    const rise = end.lowerEstimate === undefined ? '' : `${end.lowerEstimate} → `;
-    const score = translations.format('estimate.score', { score: rise + estimate.expected });
+    const rise = end.lowerEstimate !== undefined && theme.success(`${end.lowerEstimate} → ${estimate.expected}`);
+    const score = translations.format('estimate.score', { score: rise || estimate.expected });
     const range = translations.format('estimate.range', { ...estimate, pass: passMark });
     const lines = widthOf(score + range) < beside.width ? [`${score} ${range}`] : [score, range];
     return [heading, ...lines, ...renderVerdict(standing, beside)];

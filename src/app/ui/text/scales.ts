@@ -24,12 +24,13 @@ const formatPassMark = ({ translations }: TextStyle): string =>
 /** The bar, followed by the pass mark. An estimate in the column of the pass mark is drawn on its own side of it. */
 export function renderEstimateScale({ expected, low, high }: ScoreRange, style: TextStyle): string {
   const { theme } = style;
-  const label = formatPassMark(style);
-  const width = style.width - widthOf(label) - 1;
+  // Without the mark, the label would read as the end of the scale.
+  const label = `  ┃ ${theme.quiet(`= ${formatPassMark(style)}`)}`;
+  const width = style.width - widthOf(label);
   const at = (score: number): number => columnOf(score, width);
   const dot = at(expected) + (at(expected) !== at(passMark) ? 0 : expected < passMark ? -1 : 1);
   const glyphAt = (x: number): string => (x === dot ? '●' : x >= at(low) && x <= at(high) ? '━' : '─');
-  return `${renderScale(glyphAt, theme.accent, { ...style, width })} ${theme.quiet(label)}`;
+  return renderScale(glyphAt, theme.accent, { ...style, width }) + label;
 }
 
 /** Returns the bar and its labels. */
