@@ -136,7 +136,10 @@ function arbitraryText(words: readonly string[]): fc.Arbitrary<ReactElement> {
     '\x1b[7m\x1b[44m%\x1b[0m',
     '\x1b[32m%',
   );
-  const word = fc.tuple(style, fc.constantFrom(...words)).map(([template, text]) => template.replace('%', text));
+  // The app styles each line by itself, so its compositor does not continue a style on the next line.
+  const word = fc
+    .tuple(style, fc.constantFrom(...words))
+    .map(([template, text]) => (text === '\n' ? '\x1b[39m\n' : template.replace('%', text)));
   const wrap = fc.constantFrom<NonNullable<TextProps['wrap']>>('wrap', 'truncate', 'truncate-start', 'truncate-middle');
   const text = fc.array(word, { maxLength: 5 }).map((parts) => parts.join(''));
   const underline = (line: string, index: number): string => (index % 2 ? line : `\x1b[4m${line}\x1b[24m`);
