@@ -20,12 +20,8 @@ export const createProject = (options: ProjectConfig) => ({
     testTimeout: 300_000,
     hookTimeout: 300_000,
     setupFiles: ['test/setup/crashes.ts', 'test/setup/disk.ts', 'test/setup/stacks.ts', 'test/setup/watchdog.ts'],
-    execArgv: [
-      // A simulated cluster creates many short-lived objects. This halves the number of garbage collections.
-      '--max-semi-space-size=64',
-      // Most simulator code runs only a few times, so Node 20's early optimization adds a fifth to the cost.
-      ...(process.version.startsWith('v20.') ? ['--interrupt-budget=1000000'] : []),
-    ],
+    // A simulated cluster creates many short-lived objects. This halves the number of garbage collections.
+    execArgv: ['--max-semi-space-size=64'],
     tags,
     ...options,
   },

@@ -21,7 +21,7 @@ async function sample(terminal, isDone) {
 async function typeFor(terminal, duration) {
   const before = terminal.cpuTime;
   const keys = [];
-  for (const end = Date.now() + duration; Date.now() < end; ) keys.push(...(await terminal.sampleKeystrokes(20)));
+  for (const end = Date.now() + duration; Date.now() < end;) keys.push(...(await terminal.sampleKeystrokes(20)));
   return { keys, cpu: before && (terminal.cpuTime - before) / keys.length };
 }
 

@@ -122,7 +122,7 @@ function benchmarkCatchUp(): Row[] {
     withLease(lease, () => createDeployment(lease.cluster, replicas));
     wall += 120_000;
     let longest = 0;
-    for (let isDone = false; !isDone; ) {
+    for (let isDone = false; !isDone;) {
       const began = performance.now();
       isDone = lease.catchUpBriefly();
       longest = Math.max(longest, performance.now() - began);

@@ -45,7 +45,6 @@ const lazyPackages = [
   'smol-toml',
   'ws',
   '@exodus/bytes/encoding-lite.js',
-  'ts-fsrs',
   'unbash',
   'node:child_process',
   'node:crypto',
@@ -63,13 +62,12 @@ const common = {
   absWorkingDir: root,
   bundle: true,
   platform: 'node',
-  target: 'node20',
+  target: 'node26',
   format: 'esm',
   minify: true,
   legalComments: 'none',
   logLevel: 'warning',
   define: {
-    'import.meta.dirname': '__folder',
     'process.env.NODE_ENV': '"production"',
     'process.env.DEV': '"false"',
     __BUILD_ID__: JSON.stringify(buildId),
@@ -82,13 +80,10 @@ const licenses = notices(root);
 const plugins = [factsApart(root, out), inkAtOnce(root), licenses.plugin];
 const options = { ...common, plugins: [...plugins, packagesApart(lazyPackages, out, [licenses.plugin])] };
 
-/**
- * CommonJS packages load Node's built-in modules with require, which ES modules lack. The oldest supported Node also
- * lacks import.meta.dirname.
- */
+/** CommonJS packages load Node's built-in modules with require, which ES modules lack. */
 const modules = {
   banner: {
-    js: "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url); const __folder = require('node:path').dirname(require('node:url').fileURLToPath(import.meta.url));",
+    js: "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);",
   },
 };
 

@@ -21,6 +21,8 @@ interface Piece {
   text: string;
 }
 
+const noClip = { x1: -Infinity, x2: Infinity, y1: -Infinity, y2: Infinity };
+
 const reset = '\x1b[0m';
 
 /**
@@ -65,16 +67,22 @@ export class Frame {
   private readonly width: number;
   /** The pieces of each row, from left to right. They never overlap. */
   private readonly rows: Piece[][];
-  private readonly clips: FrameClip[] = [];
+  private readonly clips: (typeof noClip)[] = [];
 
   constructor({ width, height }: { width: number; height: number }) {
     this.width = width;
     this.rows = Array.from({ length: height }, () => []);
   }
 
-  /** As in Ink, only the innermost clip applies. */
-  clip(clip: FrameClip): void {
-    this.clips.push(clip);
+  /** A nested clip stays within the outer one. */
+  clip({ x1 = -Infinity, x2 = Infinity, y1 = -Infinity, y2 = Infinity }: FrameClip): void {
+    const outer = this.clips.at(-1) ?? noClip;
+    this.clips.push({
+      x1: Math.max(x1, outer.x1),
+      x2: Math.min(x2, outer.x2),
+      y1: Math.max(y1, outer.y1),
+      y2: Math.min(y2, outer.y2),
+    });
   }
 
   unclip(): void {
@@ -83,15 +91,15 @@ export class Frame {
 
   write(x: number, y: number, text: string, { transformers }: FrameWriteOptions): void {
     if (text === '') return;
-    const { x1, x2, y1 = y, y2 = this.rows.length } = this.clips.at(-1) ?? {};
+    const { x1, x2, y1, y2 } = this.clips.at(-1) ?? noClip;
     const top = Math.max(y, y1);
     const lines = text.split('\n').slice(top - y, Math.max(0, y2 - y));
     // All rows of a vertical border are the same, so they are measured once.
     let measured = { text: '', width: 0 };
     for (const [index, line] of lines.entries()) {
-      const visible = x1 === undefined || x2 === undefined ? line : sliceColumns(line, x1 - x, x2 - x);
-      const styled = transformers.reduce((result, transformer) => transformer(result, index), visible);
-      const start = Math.max(x, x1 ?? x);
+      const visible = x2 === Infinity ? line : sliceColumns(line, x1 - x, x2 - x);
+      const styled = transformers.reduce((result, transformer) => transformer(result, top - y + index), visible);
+      const start = Math.max(x, x1);
       if (styled !== measured.text) measured = { text: styled, width: widthOf(styled) };
       const piece = { start, end: start + measured.width, text: styled };
       for (const cropped of cropPiece(piece, 0, this.width)) this.place(top + index, cropped);

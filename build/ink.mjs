@@ -57,9 +57,7 @@ async function yogaBytes(path) {
  * @param {string} path
  */
 async function withoutDevtools(path) {
-  const text = await readFile(path, 'utf8');
-  const bare = replaced(text, path, /if \(isDev\(\)\) \{\s+try \{\s+await import.*?\n\}\n/s, '');
-  return replaced(bare, path, /isDev\(\)\s+\? await loadPackageJson\(\)\s+: /, '');
+  return replaced(await readFile(path, 'utf8'), path, /^if \(process\.env\['DEV'\] === 'true'\) \{.*?^\}$/gms, '');
 }
 
 /**
@@ -69,8 +67,8 @@ async function withoutDevtools(path) {
  */
 async function withExactTruncation(path, widthModule) {
   const text = await readFile(path, 'utf8');
-  const call = "position === 'end' ? truncateToWidth(text, maxWidth) : $&";
-  const patched = replaced(text, path, /cliTruncate\(text, maxWidth, \{ position \}\)/, call);
+  const call = "position === 'end' ? truncateToWidth(line, maxWidth) : $&";
+  const patched = replaced(text, path, /cliTruncate\(line, maxWidth, \{ position \}\)/, call);
   return `import { truncateToWidth } from ${JSON.stringify(widthModule)};\n${patched}`;
 }
 

@@ -18,7 +18,7 @@ export const optional = ['@mongodb-js/zstd', 'node-liblzma', 'bufferutil', 'utf-
 const locationOf = (name) => (name.startsWith('node:') ? name : `./packages/${fileName(name)}`);
 
 /**
- * For CommonJS packages, newer Node versions also expose the key `module.exports`, which is not a valid export
+ * For CommonJS packages, Node also exposes the key `module.exports`, which is not a valid export
  * identifier.
  * @param {string} key
  */
@@ -99,7 +99,7 @@ export const packagesApart = (names, outdir, plugins) => ({
               entryPoints: [require.resolve(name)],
               bundle: true,
               platform: 'node',
-              target: 'node20',
+              target: 'node26',
               format: 'cjs',
               minify: true,
               supported: { 'dynamic-import': false },

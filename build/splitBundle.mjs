@@ -214,7 +214,7 @@ async function asScript(text) {
   const { code } = await transform(`${withCopiedImports(own)}${exported}`, {
     format: 'cjs',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     minify: true,
     legalComments: 'none',
     supported: { 'dynamic-import': false },

@@ -3,7 +3,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import spawn from 'cross-spawn';
+import { spawnSync } from 'cross-spawn';
 import { parsePatch } from 'diff';
 import { type ConditionSettings, listConditions } from '../test/setup/conditions.ts';
 
@@ -24,7 +24,7 @@ const gitArguments = [
   '--',
   'src',
 ];
-const diff = spawn.sync('git', gitArguments, {
+const diff = spawnSync('git', gitArguments, {
   encoding: 'utf8',
   maxBuffer: 2 ** 30,
   stdio: ['ignore', 'pipe', 'inherit'],
@@ -55,7 +55,7 @@ writeFileSync(settings.log, '');
 writeFileSync(env.TEST_CONDITIONS, JSON.stringify(settings));
 
 const hasProject = selection.some((word) => word.startsWith('--project'));
-const { status } = spawn.sync('vitest', ['run', ...(hasProject ? [] : ['--project', 'test']), ...selection], {
+const { status } = spawnSync('vitest', ['run', ...(hasProject ? [] : ['--project', 'test']), ...selection], {
   stdio: 'inherit',
   env,
 });

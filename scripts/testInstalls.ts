@@ -31,8 +31,8 @@ const work = mkdtempSync(join(tmpdir(), 'cka-lab machines '));
 /** The only programs on the PATH other than Node and npm: git, and the tools that npm and git require. */
 const tools = ['git', 'sh', 'env', 'basename', 'sed', 'uname', 'dirname'];
 
-/** Without a version, npm selects the newest that supports this Node. `npm@latest` cannot be installed on Node 20. */
-const npmSpecs = ['npm', 'npm@10', 'npm@11'];
+/** The latest npm, and the one that comes with Node. */
+const npmSpecs = ['npm', 'npm@11'];
 
 /** Every environment has no compiler, no Python, no headers, and an empty HOME. */
 const conditions: Record<string, { env?: Environment; clone?: string[]; linkTo?: string }> = {

@@ -1,7 +1,7 @@
 // Implements `npm run update -- [ID...]`: regenerates every derived file, each after those that it is derived from.
 // With IDs, it surveys only new tasks and those whose ID contains one of them, and does not replay the recordings.
 // A written lab affects only its verifications and diagnoses, so the other steps are then left out.
-import spawn from 'cross-spawn';
+import { spawnSync } from 'cross-spawn';
 import { readLabs } from '#app/content/labs.ts';
 
 const ids = process.argv.slice(2);
@@ -34,6 +34,6 @@ const steps = ids.length > 0 && ids.every((id) => written.has(id)) ? taskSteps :
 
 for (const [program, ...args] of steps) {
   console.log(`--- npx ${[program, ...args].join(' ')}`);
-  const { status } = spawn.sync(program, args, { stdio: 'inherit' });
+  const { status } = spawnSync(program, args, { stdio: 'inherit' });
   if (status !== 0) process.exit(status ?? 1);
 }

@@ -198,7 +198,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   'practice/families': { imports: [...labBase, 'practice/labs'], packages: ['yaml', 'node:crypto'] },
   'practice/progress': {
     imports: ['linux/host', 'cluster/profiles', 'practice/labs', 'practice/families'],
-    packages: ['ts-fsrs', 'node:crypto'],
+    packages: ['ts-fsrs', 'ts-fsrs/models/fsrs-6', 'node:crypto'],
   },
   'practice/runner': { imports: [...practiceBase, 'practice'] },
   'practice/walkthrough': { imports: [...practiceBase, 'practice'], packages: ['diff', 're2js', 'unbash'] },

@@ -22,7 +22,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - name: Compare the tag with the version
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: npm pack
@@ -38,7 +38,6 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        node: [20, 26]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 15
     defaults:
@@ -48,7 +47,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - uses: actions/download-artifact@v8
         with:
           name: tarball
@@ -86,6 +85,6 @@ jobs:
     steps:
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: gh release download "$GITHUB_REF_NAME" --pattern 'cka-lab-*.tgz'
       - run: npm publish ./cka-lab-*.tgz

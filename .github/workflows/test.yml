@@ -17,21 +17,6 @@ env:
 
 # The Linux jobs are the steps of .ci/run. Each installs the dependencies, the editors and the shells itself.
 jobs:
-  oldest:
-    runs-on: ubuntu-latest
-    timeout-minutes: 20
-    steps:
-      - uses: actions/checkout@v6
-      # The built programs run on the oldest version in `engines`, and the tests on the oldest that Vite supports.
-      - uses: actions/setup-node@v6
-        with:
-          node-version: '20.1'
-      - run: echo "SHIPPED_NODE=$(command -v node)" >>"$GITHUB_ENV"
-      - uses: actions/setup-node@v6
-        with:
-          node-version: '20.19'
-      - run: bash .ci/run oldest
-
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 20
@@ -105,7 +90,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm test
       # On Windows, the test runs every command through PowerShell. It edits with the vim of macOS or of Git for Windows.
       - run: npm run smoke

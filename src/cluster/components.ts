@@ -26,8 +26,6 @@ import {
 } from '#kubernetes/client/index.ts';
 import { controllers, horizontalPodAutoscaler, localPathProvisioner } from '#kubernetes/controllers/index.ts';
 import { createScheduler } from '#kubernetes/scheduler/index.ts';
-import { groupBy } from '#lib/groupBy.ts';
-import { withFields } from '#lib/json.ts';
 import { findHostOfNode, findRunOfProgram, type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { kubelet, type PodNetworkFactory } from '#node/kubelet/index.ts';
 import { additionalScheduler } from './additionalSchedulers.ts';
@@ -148,7 +146,7 @@ export function createClusterComponents(
       reportRanking: (ranking: NodeRanking) => recordObservation(state, { ranking }),
       recorder: new EventRecorder(recorded),
     };
-    const watches = groupBy(component.watches, (watch) => watch.resource);
+    const watches = Map.groupBy(component.watches, (watch) => watch.resource);
     parts.set(component.name, { component, program, context, watches });
   };
 
@@ -188,7 +186,7 @@ export function createComponentContext(
   instances: NonNullable<ComponentContext['instances']>,
 ): ComponentContext {
   if (typeof program !== 'string' || program === 'machine' || program === 'containers')
-    return withFields(context, { now: 0, instances });
+    return { ...context, now: 0, instances };
   return {
     ...context,
     now: 0,

@@ -25,13 +25,6 @@ export function deepCopy<T>(value: T): T {
   return out as T;
 }
 
-/**
- * Returns `{ ...object, ...fields }`. Use it for objects that are read often: in Node.js 20, an object that a spread has
- * created gets a hidden class of its own when it is extended or frozen, so that no property access to it is cached.
- */
-export const withFields = <T extends object, Fields extends object = object>(object: T, fields?: Fields): T & Fields =>
-  Object.assign({}, object, fields);
-
 /** Returns a shallow copy without one field, several times faster than `delete` or a rest pattern. */
 export function withoutField<T extends object, Name extends keyof T>(object: T, name: Name): Omit<T, Name> {
   const copy: Json = {};

@@ -54,7 +54,7 @@ export function drawCases(
   });
 
   const cases: PropertyCase[] = [];
-  for (let planned = 0; planned < seconds && queue.length > 0; ) {
+  for (let planned = 0; planned < seconds && queue.length > 0;) {
     const next = queue.reduce((a, b) => (b.due < a.due ? b : a));
     const { done, value } = next.source.next();
     if (done) {

@@ -2,7 +2,7 @@
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import fc, { type Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import { parseAllDocuments } from 'yaml';
 import type { Json } from '#lib/json.ts';
 import { loadSession } from '../recorded/session.ts';
@@ -52,7 +52,7 @@ function applyMutation(root: Json, at: number, change: Change, value: unknown, k
 const base = manifests();
 
 /** A manifest with one to three mutations. */
-export const mutatedManifest: Arbitrary<Json> = fc
+export const mutatedManifest: fc.Arbitrary<Json> = fc
   .tuple(
     fc.constantFrom(...base),
     fc.array(
@@ -69,7 +69,7 @@ export const mutatedManifest: Arbitrary<Json> = fc
   );
 
 /** Text that may or may not be valid YAML or JSON. */
-export const manifestText: Arbitrary<string> = fc.oneof(
+export const manifestText: fc.Arbitrary<string> = fc.oneof(
   { weight: 4, arbitrary: mutatedManifest.map((value) => JSON.stringify(value, null, 1)) },
   {
     weight: 3,

@@ -1,5 +1,5 @@
 // Random input must succeed or fail with a kubectl-style error. None may throw, and no rejection may change the cluster.
-import fc, { type Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import commands from '#kubernetes/apis/facts/commands.json' with { type: 'json' };
 import facts from '#kubernetes/apis/facts/kubectl.json' with { type: 'json' };
 import { builtInResources } from '#kubernetes/apis/resources.ts';
@@ -8,27 +8,27 @@ import { manifestText, mutatedManifest } from './documents.ts';
 import { FuzzTarget } from './subject.ts';
 import { fixedSeed, joinedTokens, json, name, noise, resource } from './words.ts';
 
-const fuzzers = new Map<string, (seed: number) => void>();
+const fuzzers = new Map<string, (seed: number) => Promise<void>>();
 
-function defineFuzzer<T>(title: string, arbitrary: Arbitrary<T>, run: (target: FuzzTarget, value: T) => void): void {
-  fuzzers.set(title, (seed) => {
+function defineFuzzer<T>(title: string, arbitrary: fc.Arbitrary<T>, run: (target: FuzzTarget, value: T) => void): void {
+  fuzzers.set(title, async (seed) => {
     const target = new FuzzTarget();
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrary, (value) => run(target, value)),
       { seed, numRuns: 500, endOnFailure: true },
     );
   });
 }
 
-const pair: Arbitrary<string> = fc.tuple(resource, name).map(([kind, object]) => `${kind}/${object}`);
-const word: Arbitrary<string> = fc.oneof(
+const pair: fc.Arbitrary<string> = fc.tuple(resource, name).map(([kind, object]) => `${kind}/${object}`);
+const word: fc.Arbitrary<string> = fc.oneof(
   name,
   resource,
   pair,
   noise,
   fc.constantFrom('a=b', 'a-', 'nginx=busybox', 'key=value:NoSchedule', '--all', '-f', 'f.yaml', '-'),
 );
-const value: Arbitrary<string> = fc.oneof(
+const value: fc.Arbitrary<string> = fc.oneof(
   word,
   fc.constantFrom(
     'json',
@@ -54,7 +54,7 @@ const value: Arbitrary<string> = fc.oneof(
 type Fact = (typeof facts.globals)[number];
 
 /** Generates values for a flag, mostly ones that are valid for its type. */
-function flagValuesFor({ default: kind }: Fact): Arbitrary<string> {
+function flagValuesFor({ default: kind }: Fact): fc.Arbitrary<string> {
   const reads =
     kind === 'true' || kind === 'false'
       ? fc.constantFrom('true', 'false')
@@ -67,7 +67,7 @@ function flagValuesFor({ default: kind }: Fact): Arbitrary<string> {
 }
 
 /** Generates a command with some of its flags and arbitrary arguments. */
-const line: Arbitrary<string[]> = fc.constantFrom(...Object.entries(commands)).chain(([command, { flags }]) => {
+const line: fc.Arbitrary<string[]> = fc.constantFrom(...Object.entries(commands)).chain(([command, { flags }]) => {
   const flag = fc.oneof(
     {
       weight: 6,

@@ -1,5 +1,5 @@
 // Building blocks for fuzz input: valid words, near misses and noise.
-import fc, { type Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 
 /** A fixed seed makes runs reproducible. A failure report identifies the failing input. */
@@ -67,22 +67,22 @@ const resources = [
   ),
 ];
 
-export const noise: Arbitrary<string> = fc.oneof(
+export const noise: fc.Arbitrary<string> = fc.oneof(
   fc.constantFrom(...odd),
   fc.string({ maxLength: 12 }),
   fc.string({ unit: 'binary', maxLength: 6 }),
 );
-export const name: Arbitrary<string> = fc.oneof(
+export const name: fc.Arbitrary<string> = fc.oneof(
   { weight: 4, arbitrary: fc.constantFrom(...ownNames) },
   { weight: 1, arbitrary: noise },
 );
-export const resource: Arbitrary<string> = fc.oneof(
+export const resource: fc.Arbitrary<string> = fc.oneof(
   { weight: 6, arbitrary: fc.constantFrom(...resources) },
   { weight: 1, arbitrary: noise },
 );
 
 /** Any small JSON value. */
-export const json: Arbitrary<unknown> = fc.oneof(
+export const json: fc.Arbitrary<unknown> = fc.oneof(
   fc.constantFrom<unknown>(
     null,
     true,
@@ -105,7 +105,7 @@ export const json: Arbitrary<unknown> = fc.oneof(
   noise,
 );
 /** Generates strings by joining the tokens of a grammar, with occasional noise. */
-export const joinedTokens = (words: readonly string[], longest: number): Arbitrary<string> =>
+export const joinedTokens = (words: readonly string[], longest: number): fc.Arbitrary<string> =>
   fc
     .array(fc.oneof({ weight: 8, arbitrary: fc.constantFrom(...words) }, { weight: 1, arbitrary: noise }), {
       maxLength: longest,

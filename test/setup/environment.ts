@@ -12,7 +12,7 @@ const inherited = [
   /^(PATH|TMPDIR|TEMP|TMP|LD_LIBRARY_PATH|WINE.*)$/i,
   /^(PATHEXT|ComSpec|SystemRoot|SystemDrive|windir|PSModulePath|ProgramFiles.*)$/i,
   // Vitest, and the options of our tests.
-  /^(VITEST.*|NODE_ENV|TEST(_.*)?|SHIPPED_NODE|SHOW_OUTPUT|CKA_LAB_PRINT_FIGURES)$/,
+  /^(VITEST.*|NODE_ENV|TEST(_.*)?|SHOW_OUTPUT|CKA_LAB_PRINT_FIGURES)$/,
   // The nightly run shifts the clock with faketime.
   /^(LD_PRELOAD|FAKETIME.*|DONT_FAKE_MONOTONIC)$/,
 ];

@@ -45,11 +45,7 @@ function packedOnce(): string {
 }
 
 export const shippedPackageDir = packedOnce();
-/**
- * The Node binary that runs the programs. It can be older than the one running the tests, because the programs have
- * lower requirements than the test tools.
- */
-export const node = process.env.SHIPPED_NODE ?? process.execPath;
+export const node = process.execPath;
 /** The paths of the two programs. */
 export const programs = {
   kubectl: join(shippedPackageDir, 'bin', 'kubectl.js'),

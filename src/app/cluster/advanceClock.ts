@@ -66,7 +66,7 @@ export function advanceWithProgress(
   const startedAt = monotonicNow();
   const checkpoints = new CheckpointSchedule();
   let reportedAt = 0;
-  for (let stepSize = minute; ; ) {
+  for (let stepSize = minute; ;) {
     const before = monotonicNow();
     if (advanceBriefly(cluster, Math.min(until, cluster.now + stepSize), minIntervals.report) && cluster.now >= until)
       break;

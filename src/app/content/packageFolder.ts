@@ -76,7 +76,7 @@ export function getPrebuiltContent(name: string): PrebuiltContent | undefined {
 
 function findLines(bytes: Buffer, text: string): string[] {
   const lines: string[] = [];
-  for (let at = bytes.indexOf(text); at >= 0; ) {
+  for (let at = bytes.indexOf(text); at >= 0;) {
     const end = bytes.indexOf('\n', at);
     lines.push(bytes.toString('utf8', bytes.lastIndexOf('\n', at) + 1, end < 0 ? bytes.length : end));
     at = end < 0 ? -1 : bytes.indexOf(text, end + 1);

@@ -3,7 +3,7 @@
 import { type ChildProcess, spawnSync } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
-import spawn from 'cross-spawn';
+import { spawn } from 'cross-spawn';
 import { tryOr } from '#lib/errors.ts';
 import { withAbsolutePath } from '../system/programs.ts';
 import { removeFile } from '../system/remove.ts';

@@ -2,7 +2,7 @@
 
 import { unlinkSync } from 'node:fs';
 import { basename } from 'node:path';
-import spawn from 'cross-spawn';
+import { spawnSync } from 'cross-spawn';
 import type { EditorResult, EditorWait } from '#lib/sim/index.ts';
 import { editInRealEditor } from '../run/editor.ts';
 import { findOnPath, withAbsolutePath } from '../system/programs.ts';
@@ -29,7 +29,7 @@ export function findProgram(command: string, env: ProcessEnvironment): string {
 
 /** `vi` may be a small build of vim without scripting, and `nano` is Pico on macOS. */
 export const readVersion = (program: string, env: ProcessEnvironment): string =>
-  String(spawn.sync(program, ['--version'], { env: withAbsolutePath(env) }).stdout);
+  String(spawnSync(program, ['--version'], { env: withAbsolutePath(env) }).stdout);
 
 export const programName = (command: string): string =>
   basename(splitCommand(command)[0] ?? 'vi').replace(/\.(?:exe|bat|cmd)$/i, '');

@@ -4,7 +4,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import spawn from 'cross-spawn';
+import { spawnSync } from 'cross-spawn';
 import { ignoreErrors } from '../store/attempts/journal.ts';
 import { withTempDirectoryErrors } from '../system/disk.ts';
 import { findOnPath, withAbsolutePath } from '../system/programs.ts';
@@ -39,7 +39,7 @@ function canEdit(program: string, env: ProcessEnvironment, isScripted: boolean):
     writeFileSync(join(directory, 'edit.vim'), `${commands.join('\n')}\n`);
     const startup = isScripted ? prepareVimStartup(directory, hostDirectory) : ['-i', 'NONE', '--cmd', unixLineEndings];
     const file = isScripted ? `${hostDirectory}/old` : 'old';
-    spawn.sync(program, [...startup, '-u', 'NONE', '-N', '-n', '-es', '-c', sourceCommand('edit.vim'), file], {
+    spawnSync(program, [...startup, '-u', 'NONE', '-N', '-n', '-es', '-c', sourceCommand('edit.vim'), file], {
       ...spawnOptions,
       cwd,
       env: { ...env, CKA_LAB_MIRROR: withSlashes(directory), XDG_STATE_HOME: directory, XDG_CACHE_HOME: directory },
@@ -53,7 +53,7 @@ function canEdit(program: string, env: ProcessEnvironment, isScripted: boolean):
 }
 
 function testVim(program: string, name: string, env: ProcessEnvironment): VimSupport {
-  const { stdout, status } = spawn.sync(program, ['--version'], {
+  const { stdout, status } = spawnSync(program, ['--version'], {
     ...spawnOptions,
     env: withAbsolutePath(env),
     encoding: 'utf8',

@@ -1,6 +1,6 @@
 // Runs the credential plugin that the user's kubeconfig names (upstream: client-go's plugin/pkg/client/auth/exec).
 
-import spawn from 'cross-spawn';
+import { spawnSync } from 'cross-spawn';
 import { errorCode } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { SessionError } from '#practice/session/index.ts';
@@ -44,7 +44,7 @@ function runPlugin(
       `exec: executable ${command} not found${installHint ? ` (${String(installHint).trim().split('\n')[0]})` : ''}`,
     );
 
-  const done = spawn.sync(program, args ?? [], {
+  const done = spawnSync(program, args ?? [], {
     env: { ...withAbsolutePath(process.env), ...pluginEnv, KUBERNETES_EXEC_INFO: JSON.stringify(info) },
     stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'],
   });

@@ -36,7 +36,7 @@ export function driveProgram<Result>(
   lease: AnyLease,
   isOver: () => boolean = () => false,
 ): Result | undefined | PendingListen {
-  for (let result: WaitResult; ; ) {
+  for (let result: WaitResult; ;) {
     const step = program.next(result);
     if (step.done) return step.value;
     if (isOver()) return undefined;

@@ -1,10 +1,9 @@
 // Opens text in the user's editor, as kubectl does. Mirrors kubectl/pkg/cmd/util/editor.
 
-import { type SpawnSyncOptions, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import spawn from 'cross-spawn';
+import { type SpawnSyncOptions, spawnSync } from 'cross-spawn';
 import { errorCode } from '#lib/errors.ts';
 import type { EditorResult, EditorWait } from '#lib/sim/index.ts';
 import { withTempDirectoryErrors } from '../system/disk.ts';
@@ -55,7 +54,7 @@ function launchEditor(
 
   const done = needsShell(command)
     ? spawnSync(`${command} ${JSON.stringify(path)}`, { ...options, shell })
-    : program && spawn.sync(program, [...words, path], options);
+    : program && spawnSync(program, [...words, path], options);
   if (!done || errorCode(done.error) === 'ENOENT') return `unable to launch the editor ${JSON.stringify(command)}`;
 
   print?.(String(done.stdout ?? ''));

@@ -49,7 +49,7 @@ export async function driveListening<Result>(program: Program<Result>, first: Wa
     return withoutLease(lease, listening.serve.bind(listening, wait));
   };
   try {
-    for (let wait = first; ; ) {
+    for (let wait = first; ;) {
       const step = program.next(await answer(wait));
       if (step.done) return step.value;
       wait = step.value;

@@ -23,6 +23,6 @@ export function createPortForwardHandler(
         },
       },
     );
-    socket.on('data', (bytes) => connection.add(bytes));
+    socket.on('data', (bytes: Buffer) => connection.add(bytes));
   };
 }

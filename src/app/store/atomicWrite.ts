@@ -38,7 +38,7 @@ export function writeWholeFile(path: string, parts: readonly Uint8Array[], optio
       // Under sudo, the file would otherwise be owned by root and inaccessible to the user.
       const { uid, gid } = statSync(dirname(path));
       if (process.getuid?.() === 0 && uid !== 0) fchownSync(file, uid, gid);
-      for (const bytes of parts) for (let at = 0; at < bytes.length; ) at += writeSync(file, bytes, at);
+      for (const bytes of parts) for (let at = 0; at < bytes.length;) at += writeSync(file, bytes, at);
       if (modifiedAt !== undefined) futimesSync(file, modifiedAt / 1000, modifiedAt / 1000);
       if (isDurable) fsyncSync(file);
     } finally {

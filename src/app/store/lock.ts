@@ -182,7 +182,7 @@ export class FileLock {
   private succeed(holder: LockOwner, self: LockOwner, text: string): boolean {
     const line = [holder.token];
     const claim = (token: string): string => `${this.path}.${token}`;
-    for (let last = holder; ; ) {
+    for (let last = holder; ;) {
       if (createAtomically(claim(last.token), text, self.token)) break;
       const claimer = readLockOwner(claim(last.token));
       if (!claimer || this.isAlive(claimer)) return false;

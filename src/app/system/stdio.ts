@@ -23,7 +23,7 @@ function write(descriptor: number, text: string): void {
     (descriptor === 1 ? process.stdout : process.stderr).write(bytes);
     return;
   }
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     try {
       at += writeSync(descriptor, bytes, at);
     } catch (error) {
@@ -99,7 +99,7 @@ export function readAllStdin(limit = Number.POSITIVE_INFINITY): Buffer {
   const parts = [unconsumed];
   unconsumed = Buffer.alloc(0);
   const buffer = Buffer.alloc(65536);
-  for (let total = 0; total <= limit; ) {
+  for (let total = 0; total <= limit;) {
     const length = readSome(buffer);
     if (length === 0) break;
     parts.push(Buffer.from(buffer.subarray(0, length)));

@@ -17,7 +17,7 @@ export function readPastLimit(path: string, limit: number): Buffer {
   try {
     const parts: Buffer[] = [];
     const partSize = Math.max(65_536, Math.min(limit, fstatSync(file).size) + 1);
-    for (let total = 0; total <= limit; ) {
+    for (let total = 0; total <= limit;) {
       const part = Buffer.allocUnsafe(parts.length === 0 ? partSize : 65_536);
       const length = readSync(file, part);
       if (length === 0) break;

@@ -13,8 +13,6 @@ import { Keyboard } from './tty/keyboard.ts';
 import { RawTerminal, readWindowSize } from './tty/rawTerminal.ts';
 import { AlternateScreen, restoreSequence } from './tty/screen.ts';
 
-export type { AppDeps } from './appDeps.ts';
-
 /** The terminating signals and their exit statuses. */
 const terminatingSignals = { SIGTERM: 143, SIGHUP: 129 } as const;
 

@@ -145,7 +145,7 @@ export function findCommand(
   argv: readonly string[],
 ): { path: string; args: string[]; unknown?: string } {
   const args = [...argv];
-  for (let path = ''; ; ) {
+  for (let path = ''; ;) {
     const at = firstPositionalIndex(args, flagsFor(grammar, path));
     const word = args[at];
     const below = word === undefined ? undefined : childNamed(grammar, path, word);

@@ -1,5 +1,5 @@
 // Types and helpers shared by all API objects: metadata, copying, comparison and keys.
-import { deepCopy, type Json, withFields } from '#lib/json.ts';
+import { deepCopy, type Json } from '#lib/json.ts';
 
 /** Mirrors k8s.io/apimachinery/pkg/apis/meta/v1.ObjectMeta. */
 export interface ObjectMeta {
@@ -59,7 +59,7 @@ export const isObjectList = (response: Json): boolean =>
 
 /** Returns a mutable copy. It shares the managedFields, which are large and only ever replaced. */
 export function copyMetadata<T extends ObjectMeta>(metadata: T): T {
-  const copy = withFields(metadata);
+  const copy = { ...metadata };
   for (const field in copy) if (field !== 'managedFields') copy[field] = deepCopy(copy[field]);
   return copy;
 }

@@ -30,7 +30,7 @@ function symbolAt(text: string, at: number): Token {
 
 function tokensOf(text: string): Token[] {
   const tokens: Token[] = [];
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const char = text.charAt(at);
     if (space.test(char)) {
       at++;

@@ -1,5 +1,5 @@
 // The schemas of all API types: a real API server's OpenAPI document (schema.json), with the changes of later releases.
-import { getOwn, withFields } from '#lib/json.ts';
+import { getOwn } from '#lib/json.ts';
 import { baselineRelease, newestRelease, type Release } from '#releases/index.ts';
 import type { SchemaLookup } from '../apimachinery/strategicMerge.ts';
 import goTypes from './facts/goTypes.json' with { type: 'json' };
@@ -48,7 +48,7 @@ export const referenceTo = (name: string, release: Release): BoundSchema => ({ $
 
 function bindReferences(schema: OpenApiSchema, release: Release): BoundSchema {
   const { $ref, items, additionalProperties, properties } = schema;
-  if ($ref) return withFields(schema, { [boundRelease]: release });
+  if ($ref) return { ...schema, [boundRelease]: release };
   if (items) return { ...schema, items: bindReferences(items, release) };
   if (additionalProperties) return { ...schema, additionalProperties: bindReferences(additionalProperties, release) };
   if (!properties) return schema;

@@ -1,6 +1,6 @@
 // Decodes a request body into an object of the resource's kind: checks the kind and the fields, and applies defaults.
 
-import { deepCopy, type Json, withFields } from '#lib/json.ts';
+import { deepCopy, type Json } from '#lib/json.ts';
 import { type ApiError, badRequest } from '../apimachinery/status.ts';
 import { applySchemaDefaults, DecodeError, type DecodeResult, decode } from '../apis/decode.ts';
 import { formatGroupVersion, type GroupVersionKind } from '../apis/resources.ts';
@@ -90,7 +90,7 @@ export function decodeUpdate(context: ResourceContext): Json {
 
   const object = decodeAs(
     context,
-    withFields(body, { metadata: withFields(body.metadata, { managedFields: null }), spec: null }),
+    { ...body, metadata: { ...body.metadata, managedFields: null }, spec: null },
     resource,
   );
   const { apiVersion, kind, metadata, status = {} } = object;
@@ -108,7 +108,7 @@ export function decodeKind(context: RequestContext, gvk: GroupVersionKind): Json
   const release = context.server.release();
   const typeName = typeOfKind(gvk.group, gvk.version, gvk.kind, release) ?? '';
   const schema = getSchemaByName(typeName, release) ?? { type: 'object' };
-  const object = decodeAs(context, context.request.body, withFields(gvk, { typeName, schema }));
+  const object = decodeAs(context, context.request.body, { ...gvk, typeName, schema });
   applySchemaDefaults(object, schema, typeName);
   return object;
 }

@@ -1,6 +1,6 @@
 // Field sets in the fieldsV1 format of structured-merge-diff: building them from values, set operations and formatting.
 
-import { deepEqual, getOwn, isObject, type Json, withFields } from '#lib/json.ts';
+import { deepEqual, getOwn, isObject, type Json } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { nullFields } from '../apis/emptyFields.ts';
 import { type OpenApiSchema, resolveSchemaRef } from '../apis/schema.ts';
@@ -223,7 +223,7 @@ export function filterExistingFields(
     const oldChild = field === undefined ? undefined : getOwn(oldFields, field);
     const rest = filterExistingFields(part, child, elementSchema(name, schema), oldChild);
     if (rest === part) continue;
-    if (filtered === set) filtered = withFields(set);
+    if (filtered === set) filtered = { ...set };
     if (rest) filtered[name] = rest;
     else delete filtered[name];
   }
@@ -233,7 +233,7 @@ export function filterExistingFields(
 
 export function unionFieldSets(a: FieldSet, b: FieldSet): FieldSet {
   if (b === emptyFieldSet) return sortFieldSet(a);
-  const out = withFields(a);
+  const out = { ...a };
   for (const [name, part] of Object.entries(b)) out[name] = out[name] ? unionFieldSets(out[name], part) : part;
   return sortFieldSet(out);
 }

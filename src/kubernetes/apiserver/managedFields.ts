@@ -1,7 +1,7 @@
 // Tracks field ownership in metadata.managedFields.
 
 import { byCodePoint } from '#lib/go/goFormat.ts';
-import { type Json, withFields } from '#lib/json.ts';
+import type { Json } from '#lib/json.ts';
 import { formatTime, type KubeObject } from '../apimachinery/object.ts';
 import { formatGroupVersion } from '../apis/resources.ts';
 import { referenceTo } from '../apis/schema.ts';
@@ -163,13 +163,13 @@ export function trackManagedFields(context: ResourceContext, object: Json, old: 
     oldValue,
     resource.isCustom ? resource.schema : referenceTo(resource.typeName, context.server.release()),
   );
-  const whole = withFields(object, { apiVersion: undefined, kind: undefined });
+  const whole = { ...object, apiVersion: undefined, kind: undefined };
   const entries: ParsedManagedFields[] = [];
   const describedObject = before === old?.metadata.managedFields ? old : undefined;
   for (const entry of before) {
     const left = filterExistingFields(entry.fieldsV1, whole, resource.schema, describedObject);
     const rest = left && !isRequestManagerEntry(context, entry, 'Update') ? subtractFieldSet(left, changed) : left;
-    if (rest) entries.push(rest === entry.fieldsV1 ? entry : withFields(entry, { fieldsV1: rest }));
+    if (rest) entries.push(rest === entry.fieldsV1 ? entry : { ...entry, fieldsV1: rest });
   }
 
   if (changed && Object.keys(changed).length > 0) {

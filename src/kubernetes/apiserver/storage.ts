@@ -1,7 +1,7 @@
 // The API server's etcd storage layer: builds keys, maps revisions to resourceVersions, applies encryption at rest, and
 // derives time-dependent fields (such as Lease renewals) on read.
 
-import { deepFreeze, withFields, withoutField } from '#lib/json.ts';
+import { deepFreeze, withoutField } from '#lib/json.ts';
 import type { KubeObject } from '../apimachinery/object.ts';
 import { ApiError, createApiError, objectModifiedError } from '../apimachinery/status.ts';
 import type { ResourceDefinition } from '../apis/resources.ts';
@@ -44,7 +44,7 @@ interface DecodedList {
 }
 
 const withResourceVersion = (object: KubeObject, revision: number): KubeObject =>
-  deepFreeze(withFields(object, { metadata: withFields(object.metadata, { resourceVersion: String(revision) }) }));
+  deepFreeze({ ...object, metadata: { ...object.metadata, resourceVersion: String(revision) } });
 
 export class Storage {
   /** The latest list under each prefix. The next one usually differs in few objects. */
@@ -174,7 +174,7 @@ export class Storage {
       info,
       key,
       this.etcd.revision,
-      deepFreeze(fitToEtcdLimit(withFields(object, { metadata }), info.isCustom === true)),
+      deepFreeze(fitToEtcdLimit({ ...object, metadata }, info.isCustom === true)),
     );
     const put = lease === undefined ? { put: key, value } : { put: key, value, lease };
     if (!this.etcd.txn([{ key, modRevision }], [put]).succeeded) return undefined;

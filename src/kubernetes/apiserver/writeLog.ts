@@ -1,6 +1,5 @@
 // A log that attributes recent etcd revisions to the requests that wrote them, for observers. The written content is in
 // etcd's history.
-import { withFields } from '#lib/json.ts';
 import type { ApiResponse } from '../client/index.ts';
 import type { RejectedRequest, RequestContext, WriteRecord } from './context.ts';
 import type { AuthenticatedUser } from './users.ts';
@@ -37,7 +36,7 @@ const describeRequest = ({ info, user, now, request }: RequestContext): Omit<Wri
 export function recordWrite(writes: WriteRecord[], before: number, context: RequestContext): void {
   if (unloggedResources.has(context.info.resource)) return;
   const revisions: WriteRecord['revisions'] = [before + 1, context.server.storage.etcd.revision];
-  add(writes, withFields(describeRequest(context), { revisions }));
+  add(writes, { ...describeRequest(context), revisions });
 }
 
 /**

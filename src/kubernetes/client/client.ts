@@ -1,5 +1,5 @@
 // Implements Client on top of a Transport: builds paths from resource names and throws ApiError for failed requests.
-import { deepCopy, deepEqual, type Json, withFields } from '#lib/json.ts';
+import { deepCopy, deepEqual, type Json } from '#lib/json.ts';
 import type { Release } from '#releases/index.ts';
 import { copyMetadata, copyObject, type KubeList } from '../apimachinery/object.ts';
 import { ApiError, createApiError, noSuchPath, noSuchResource, notFound } from '../apimachinery/status.ts';
@@ -130,10 +130,7 @@ export class ApiClient implements Client {
     // A status update cannot change the spec, so the API server skips a spec that is the stored one.
     const draft =
       subresource === 'status'
-        ? withFields(object, {
-            metadata: copyMetadata(object.metadata),
-            status: deepCopy(object.status),
-          })
+        ? { ...object, metadata: copyMetadata(object.metadata), status: deepCopy(object.status) }
         : copyObject(object);
     change(draft);
     return deepEqual(draft, object) ? object : (this.replace<string>(resource, draft, subresource) as T);

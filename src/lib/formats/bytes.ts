@@ -26,7 +26,7 @@ export function fromBytes(bytes: Uint8Array): string {
 
   const parts: string[] = [];
   let from = 0;
-  for (let at = 0; at < buffer.length; ) {
+  for (let at = 0; at < buffer.length;) {
     const length = sequenceLengthAt(buffer, at);
     at += length || 1;
     if (length > 0) continue;

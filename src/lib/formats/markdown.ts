@@ -39,6 +39,13 @@ function tokenizeParagraph(this: Tokenizer, text: string): Tokens.Paragraph | un
   return Tokenizer.prototype.paragraph.call(this, item ? paragraph.slice(0, item.index) : text);
 }
 
+/** marked would refuse the list before which `tokenizeParagraph` has ended a paragraph. */
+function tokenizeList(this: Tokenizer, text: string): Tokens.List | undefined {
+  const { state } = this.lexer;
+  if (state.lastToken?.type === 'paragraph' && /^ {0,3}\d{1,2}[.)] /.test(text)) state.lastToken = undefined;
+  return Tokenizer.prototype.list.call(this, text);
+}
+
 let parser: Marked | undefined;
 
 /** The parser is created on first use, because loading marked is slow and most commands print no Markdown. */
@@ -49,6 +56,7 @@ export function tokenizeMarkdown(text: string): Token[] {
       html: onlyIfMatches(/^ {0,3}</),
       blockquote: tokenizeQuote,
       paragraph: tokenizeParagraph,
+      list: tokenizeList,
       table: onlyIfMatches(/^ {0,3}[-:| \t]+$/m),
     },
   });

@@ -82,7 +82,7 @@ export const unpackTar = (bytes: string): TarEntry[] =>
 /** Unpacks files with arbitrary binary contents. Throws TarError. */
 export function unpackTarFiles(bytes: string): TarFile[] {
   const entries: TarFile[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const head = bytes.slice(at, at + block);
     if (/^\0*$/.test(head)) break;
     if (head.length < block) throw new TarError('unexpected EOF');

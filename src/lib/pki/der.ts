@@ -111,7 +111,7 @@ export function readDer(bytes: Buffer): DerValue {
 /** Reads the elements of a SEQUENCE or SET. */
 export function readDerChildren(value: DerValue): DerValue[] {
   const items: DerValue[] = [];
-  for (let rest = value.content; rest.length > 0; ) {
+  for (let rest = value.content; rest.length > 0;) {
     const item = readDer(rest);
     items.push(item);
     rest = rest.subarray(item.bytes.length);

@@ -115,7 +115,7 @@ export class Simulation {
     // Changes made by the caller between calls do not count toward a hot loop.
     if (!this.isPaused) this.resetCounts();
     this.isPaused = false;
-    for (let previous: string | undefined; ; ) {
+    for (let previous: string | undefined; ;) {
       this.isPaused = shouldPause?.() ?? false;
       if (this.isPaused) return;
       this.driver.dispatch(previous);

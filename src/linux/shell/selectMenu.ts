@@ -9,7 +9,7 @@ const tab = 8;
 /** The tabs and spaces that pad from one column to another. */
 function indent(from: number, to: number): string {
   let out = '';
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const isTab = Math.floor(to / tab) > Math.floor(at / tab);
     out += isTab ? '\t' : ' ';
     at = isTab ? (Math.floor(at / tab) + 1) * tab : at + 1;

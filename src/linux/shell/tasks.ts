@@ -283,7 +283,7 @@ export class TaskScheduler<Call> {
 
   private advanceAll(): boolean {
     let count = 0;
-    for (let moved = true; moved; ) {
+    for (let moved = true; moved;) {
       moved = false;
       // Tasks added during this round run in the next one.
       for (const task of [...this.all]) {

@@ -35,7 +35,7 @@ function* runApiClient(call: CommandCall, run: Run, path: string): ShellProgram<
   };
   const program = run(call.args, environment);
   let edited: string | undefined;
-  for (let step = program.next(); ; ) {
+  for (let step = program.next(); ;) {
     yield* out.drain();
     if (step.done) {
       if (step.value === 0 && edited !== undefined) machine.files.remove(edited);

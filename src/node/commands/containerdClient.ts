@@ -97,7 +97,7 @@ export function* relayExecSession(
   const program = runRemoteSession({ environment }, first, ({ stdin, session, since }) =>
     more({ input: stdin, session, since }),
   );
-  for (let step = program.next(); ; ) {
+  for (let step = program.next(); ;) {
     yield* call.out.drain();
     if (step.done) return step.value;
     const wait = step.value;

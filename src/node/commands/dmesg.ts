@@ -73,7 +73,7 @@ function formatMessages(messages: readonly Message[], options: ToolOptions): str
 }
 
 function* follow(call: CommandCall, options: ToolOptions, printedCount: number): ShellProgram<number> {
-  for (let count = printedCount; ; ) {
+  for (let count = printedCount; ;) {
     yield { for: 'change' };
     const messages = messagesOf(kernelOf(call).host);
     if (messages.length > count) yield* write(call.out, formatMessages(messages.slice(count), options));

@@ -1,6 +1,6 @@
 // Combines a container's start parameters with the files and programs of its image, and resolves the command to run.
 
-import { getOwn, withFields } from '#lib/json.ts';
+import { getOwn } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { textAfterLast } from '#lib/strings.ts';
 import { resolveShellPath, runProgram, type ShellCommand } from '#linux/shell/index.ts';
@@ -34,7 +34,7 @@ export function applyImageToStart(start: ContainerStartContext, image: Image): C
     start.file(path) ?? (files[path] === undefined || hidden(path) ? undefined : files[path]);
   const file = (path: string): string | undefined =>
     path.length > 1 && path.endsWith('/')
-      ? listDirectoryAtStart(withFields(start, { file: textOf, paths }), path)
+      ? listDirectoryAtStart({ ...start, file: textOf, paths }, path)
       : textOf(path);
   const { PATH, HOSTNAME, ...given } = start.env;
   const env = image.env
@@ -45,7 +45,7 @@ export function applyImageToStart(start: ContainerStartContext, image: Image): C
         ...given,
       }
     : start.env;
-  return withFields(start, { env, file, paths, ...(directory ? { directory } : {}) });
+  return { ...start, env, file, paths, ...(directory ? { directory } : {}) };
 }
 
 type ImageContents = Omit<Image, 'repositories'>;
@@ -215,13 +215,13 @@ export function resolveLaunch(
   const own = findImageProgram(image, name) ?? findImageProgram(image, path) ?? fallback;
   if (own)
     return {
-      start: withFields(start, { argv }),
-      server: (begun) => exitIfDaemonized(withFields(own(begun), { serves: true }), begun),
+      start: { ...start, argv },
+      server: (begun) => exitIfDaemonized({ ...own(begun), serves: true }, begun),
     };
 
   // A process that is already running does not depend on its file any more.
   const problem = start.past && argv === start.argv ? undefined : findProblem();
-  if (!problem) return { start: withFields(start, { argv }) };
+  if (!problem) return { start: { ...start, argv } };
   if (argv === start.argv) return { startError: `${runcFailurePrefix}${problem}` };
   if (/(permission denied|is a directory)$/.test(problem))
     return {

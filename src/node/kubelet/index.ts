@@ -4,7 +4,7 @@
 import { keyOf } from '#kubernetes/apimachinery/object.ts';
 import type { ConfigMap, ContainerStatus, Node, Pod, Secret } from '#kubernetes/apis/types.ts';
 import { type Client, type Component, type ObjectChange, watchResource } from '#kubernetes/client/index.ts';
-import { deepEqual, withFields } from '#lib/json.ts';
+import { deepEqual } from '#lib/json.ts';
 import { type HostState, nodeNameOf } from '#linux/host/index.ts';
 import { faultsKey, hostKey } from './key.ts';
 import { recordLastHeartbeats } from './node.ts';
@@ -72,7 +72,7 @@ export function kubelet(host: HostState, network?: PodNetworkFactory, cache?: Cl
     stop: (context) => {
       tryApiRequest(() => recordLastHeartbeats(host, context));
     },
-    reconcile: (key, context) => syncKubeletKey(host, key, withFields(context, { network, cache })),
+    reconcile: (key, context) => syncKubeletKey(host, key, { ...context, network, cache }),
   };
 }
 

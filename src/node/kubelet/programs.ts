@@ -2,7 +2,7 @@
 
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
-import { getOwn, withFields } from '#lib/json.ts';
+import { getOwn } from '#lib/json.ts';
 import { type Instant, seededHex } from '#lib/sim/index.ts';
 import type { NetworkClient } from '#lib/wire/index.ts';
 import {
@@ -223,13 +223,12 @@ function predictFromStart(
   mode: RequestMode = { isReal: false },
 ): ContainerProgram | StartFailure {
   const start = buildProgramStart(sync, container, run);
-  return startProgram(
-    withFields(start, {
-      predictedAt: sync.now,
-      ...(start.network ? { network: dryRunNetwork(start.network, mode) } : {}),
-      ...(horizon === undefined ? {} : { horizon }),
-    }),
-  );
+  return startProgram({
+    ...start,
+    predictedAt: sync.now,
+    ...(start.network ? { network: dryRunNetwork(start.network, mode) } : {}),
+    ...(horizon === undefined ? {} : { horizon }),
+  });
 }
 
 /**

@@ -4,7 +4,6 @@ import type { ClusterState } from '#cluster/index.ts';
 import { listStoredObjects } from '#cluster/storedObjects.ts';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 import type { CommandEffects, WriteRequest } from '#lib/effects.ts';
-import { groupBy } from '#lib/groupBy.ts';
 import type { CheckResult } from '../labs/index.ts';
 import { type Difference, isPart } from './compare/difference.ts';
 import { formatObjectId, objectsOf, parseObjectId, summarizeRelease } from './compare/objects.ts';
@@ -29,7 +28,7 @@ const countManifests = (text: string): number =>
 /** A program that cannot read a file ignores it, which can look like a repair. */
 export function corruptsFile(state: ClusterState, edits: readonly Difference[]): boolean {
   const inFiles = edits.filter(isPart).filter(({ host }) => host !== undefined);
-  return [...groupBy(inFiles, ({ host, subject }) => `${host} ${subject}`).values()].some((parts) => {
+  return [...Map.groupBy(inFiles, ({ host, subject }) => `${host} ${subject}`).values()].some((parts) => {
     const text = (parts[0] && findFile(state, parts[0])?.text) ?? '';
     if (!/^(apiVersion|kind):/m.test(text) || parseDocuments(text).length === 0) return false;
     const edited = editText(text, parts);

@@ -4,7 +4,6 @@ import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { listStoredObjects } from '#cluster/storedObjects.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
-import { groupBy } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
 import { updateYamlText } from '#lib/yaml/yamlEdit.ts';
 import { fileAt, openMarkOf, removeFile } from '#linux/host/index.ts';
@@ -63,7 +62,7 @@ function changeHost(cluster: Cluster, name: string, edits: readonly Difference[]
   const host = findHost(cluster.state, name);
   if (!host) return;
 
-  for (const [path, parts] of groupBy(edits.filter(isPart), ({ subject }) => subject)) {
+  for (const [path, parts] of Map.groupBy(edits.filter(isPart), ({ subject }) => subject)) {
     const file = fileAt(host, path);
     if (file) host.files[path] = { ...file, text: editText(file.text, parts), at: cluster.now };
   }
@@ -126,7 +125,7 @@ function recreate(cluster: Cluster, stored: KubeObject, manifest: KubeObject): v
 
   const uids = [...users, stored].map(({ metadata }) => metadata.uid);
   const remains = (): boolean => listStoredObjects(cluster.state).some(({ metadata }) => uids.includes(metadata.uid));
-  for (const end = cluster.now + settleTimes.deletion; remains() && cluster.now < end; )
+  for (const end = cluster.now + settleTimes.deletion; remains() && cluster.now < end;)
     cluster.advance(cluster.now + 2000);
   for (const { spec } of [...users, stored].filter(
     (each) => each.kind === 'PersistentVolumeClaim' && each.spec.volumeName,
@@ -209,7 +208,7 @@ function changeObjects(cluster: Cluster, edits: readonly Difference[]): string[]
   }
 
   const sorted = edits.toSorted((a, b) => creationOrderOf(a) - creationOrderOf(b));
-  for (const [id, group] of groupBy(sorted, ({ subject }) => subject)) {
+  for (const [id, group] of Map.groupBy(sorted, ({ subject }) => subject)) {
     const created = group.find((each) => each.type === 'object')?.reference;
     if (created) runKubectl(world, 'create', toManifest(created));
     else if (changeObject(cluster, id, group.filter(isPart))) recreated.push(id);
@@ -227,7 +226,7 @@ function changeObjects(cluster: Cluster, edits: readonly Difference[]): string[]
 export function applyEdits(mine: ClusterState, differences: readonly Difference[]): Trial {
   const cluster = forkCluster(mine);
   const onHosts = differences.filter(({ host }) => host !== undefined);
-  for (const [host = '', group] of groupBy(onHosts, ({ host }) => host)) changeHost(cluster, host, group);
+  for (const [host = '', group] of Map.groupBy(onHosts, ({ host }) => host)) changeHost(cluster, host, group);
   if (onHosts.some(({ subject }) => !/^\/home\/|\.(txt|log)$/.test(subject))) {
     const isStaticPod = onHosts.some(
       ({ type, subject }) => type !== 'bootstrap' && subject.startsWith('/etc/kubernetes/'),

@@ -234,7 +234,7 @@ function fitTargetTime(
   design: ExamDesign,
 ): readonly Candidate[] {
   const { aim, least, most } = design.timeRange(limit);
-  for (let chosen = initial; ; ) {
+  for (let chosen = initial; ;) {
     const total = totalMinutes(chosen);
     if (total >= least && total <= most) return chosen;
 

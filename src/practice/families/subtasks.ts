@@ -1,6 +1,5 @@
 // Composes a task from subtasks, each of which has its own steps, checks, commands and typical mistakes.
 
-import { groupBy } from '#lib/groupBy.ts';
 import type { PassageId } from '../labs/pages/references.ts';
 import type { TaskCheck } from './checks.ts';
 import type { ScriptLabels, TaskContent, TaskScript } from './family.ts';
@@ -77,7 +76,7 @@ export const linkToChecks = (text: string, checks: OptionalItems<TaskCheck>): Gr
 /** Equal hints become one, which is about the checks of each. */
 function listHints(subtasks: readonly Subtask[]): GradedStep[] {
   const hints = subtasks.flatMap(({ hint, checks }) => (typeof hint === 'string' ? linkToChecks(hint, checks) : hint));
-  return [...groupBy(hints, ({ text }) => text)].map(([text, equal]) => ({
+  return [...Map.groupBy(hints, ({ text }) => text)].map(([text, equal]) => ({
     text,
     checks: equal.flatMap(({ checks }) => checks),
   }));

@@ -17,7 +17,7 @@ const comfortableWidth = 75;
 function findGroups(patterns: readonly RE2JS[], line: string): Range[] | undefined {
   let ranges: Range[] | undefined;
   for (const pattern of patterns)
-    for (const matcher = pattern.matcher(line); matcher.find(); ) {
+    for (const matcher = pattern.matcher(line); matcher.find();) {
       ranges ??= [];
       for (let i = 1; i <= pattern.groupCount(); i++)
         if (matcher.end(i) > matcher.start(i)) ranges.push([matcher.start(i), matcher.end(i)]);

@@ -1,6 +1,5 @@
 // Translates the sentences and locations of a chain.
 import { printable } from '#lib/formats/printable.ts';
-import { groupBy } from '#lib/groupBy.ts';
 import type { Translations } from '../i18n/index.ts';
 import { namespaceFlag, resourceArgument } from './steps.ts';
 import type { Cause, Location, Sentence } from './types.ts';
@@ -28,7 +27,7 @@ function formatSubject(location: Location, words: Translations): string {
 /** Names each object once, with all of its fields. */
 export function formatWhere(where: readonly Location[], words: Translations): string {
   const or = words.format('why.output.or');
-  const subjects = groupBy(where, (location) => formatSubject(location, words));
+  const subjects = Map.groupBy(where, (location) => formatSubject(location, words));
   const parts = [...subjects].map(([subject, locations]) => {
     const fields = new Set(locations.flatMap((location) => ('field' in location && location.field) || []));
     return fields.size > 0 ? `${subject}, ${[...fields].join(` ${or} `)}` : subject;

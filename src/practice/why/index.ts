@@ -30,7 +30,7 @@ export function followChain(first: Question, context: WhyContext): Chain {
     const chain = addDuplicateManifest({ steps, cause, state: 'failing' }, context);
     return pod && context.cluster.transport ? compareRevisions(chain, pod, context) : chain;
   };
-  for (let question: Question | undefined = first; question && asked.size < maxQuestions; ) {
+  for (let question: Question | undefined = first; question && asked.size < maxQuestions;) {
     if (asked.has(keyOf(question))) break;
     asked.add(keyOf(question));
     const { steps: found, cause, next, state }: Answer = answer(question, context);

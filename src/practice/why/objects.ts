@@ -5,7 +5,6 @@ import type { Container, Pod } from '#kubernetes/apis/types.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { resourceOfKind } from '#kubernetes/controllers/shared/resources.ts';
 import { findOnlySimilarName, findSimilarName } from '#lib/formats/editDistance.ts';
-import { groupBy } from '#lib/groupBy.ts';
 import { kubectlCommand, locate, namespaceFlag, resourceArgument, sentence, step } from './steps.ts';
 import type { Answer, Location, Sentence, Step, WhyContext } from './types.ts';
 
@@ -56,7 +55,7 @@ export function quoteMessage(text: string, maxLength = 240): string {
 /** Returns the object's outermost controller, or the object itself. */
 export function findTopOwner(object: KubeObject, client: Client): KubeObject {
   const seen = new Set<string>();
-  for (let current = object; ; ) {
+  for (let current = object; ;) {
     const reference = controllerOf(current);
     const resource = reference?.kind === 'Node' ? undefined : reference && resourceOfKind(client, reference)?.resource;
     const owner = reference && resource && client.find(resource, reference.name, object.metadata.namespace);
@@ -99,7 +98,7 @@ export function explainMissingObject(missing: MissingObject, from: Location, { c
   const local = all.filter((each) => each.namespace === namespace);
 
   // Of equally similar names, one could be that of an object that must stay as it is. Replicas count as one.
-  const distinct = [...groupBy(local, (each) => each.generateName ?? each.name).values()].flatMap(
+  const distinct = [...Map.groupBy(local, (each) => each.generateName ?? each.name).values()].flatMap(
     (replicas) =>
       findSimilarName(
         name,

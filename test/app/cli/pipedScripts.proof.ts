@@ -1,19 +1,6 @@
 // Scripts that are piped to the simulated bash of the built program.
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { openHome } from './typedHome.ts';
-
-/** Node.js 20 warns about the eleventh listener of a signal. This gives later versions the same limit. */
-const limitListeners = `import { setMaxListeners } from 'node:events';
-globalThis.AbortController = class extends AbortController {
-  constructor() { super(); setMaxListeners(10, this.signal); }
-};`;
-
-it('runs eleven commands in child processes without a warning about listeners', () => {
-  vi.stubEnv('NODE_OPTIONS', `--import=data:text/javascript,${encodeURIComponent(limitListeners)}`);
-  onTestFinished(() => void vi.unstubAllEnvs());
-  const script = `${'cka-lab clock advance 1s > /dev/null\n'.repeat(11)}echo $?\n`;
-  expect(openHome().type('cka-lab shell --simulated', script)).toBe('0\n');
-});
 
 it('reviews each command of a piped solution', () => {
   const { type } = openHome();

@@ -55,11 +55,11 @@ it('get and its printers do not load the lazy scripts', () => {
 
 it('reports the required Node version, and how to fix an unbuilt installation', () => {
   const type = (program: string, ...options: string[]) => spawnSync(node, [...options, program], { encoding: 'utf8' });
-  const old = `data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '18.20.5' })`;
+  const old = `data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '24.11.0' })`;
   expect(type(programs.kubectl, '--import', old)).toMatchObject({
     status: 1,
     stdout: '',
-    stderr: 'cka-lab requires Node.js 20.1 or later. You are running Node.js 18.20.5.\n',
+    stderr: 'cka-lab requires Node.js 26 or later. You are running Node.js 24.11.0.\n',
   });
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'unbuilt-')));
   try {

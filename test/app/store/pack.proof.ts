@@ -1,5 +1,5 @@
 // Tests that packing and unpacking preserves state, whether or not values were accessed in between.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeDelta, encodeDelta } from '#app/store/jsonDelta.ts';
 import { packCluster, unpackCluster } from '#app/store/pack.ts';
@@ -135,7 +135,7 @@ describe('parts that are loaded on first use', () => {
   });
 });
 
-it('decoding a difference restores the exact JSON text', () => {
+it('decoding a difference restores the exact JSON text', async () => {
   const key = fc.constantFrom('a', 'b', 'constructor', '0', 'length');
   const { value } = fc.letrec((tie) => ({
     value: fc.oneof(
@@ -145,7 +145,7 @@ it('decoding a difference restores the exact JSON text', () => {
       fc.dictionary(key, tie('value'), { maxKeys: 3 }),
     ),
   }));
-  fc.assert(
+  await fc.assert(
     fc.property(value, value, (one, base) => {
       const delta = JSON.parse(JSON.stringify(encodeDelta(one, base)));
       expect(JSON.stringify(decodeDelta(delta, base))).toBe(JSON.stringify(one));

@@ -1,7 +1,7 @@
 // Tests the compositor (build/frame.ts), which the app and its tests use, against Ink's own.
 import { createRequire } from 'node:module';
 import type { Terminal as Emulator } from '@xterm/headless';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Box, type BoxProps, type DOMElement, Text, type TextProps, Transform } from 'ink';
 import { render } from 'ink-testing-library';
 import { createElement, createRef, type ReactElement } from 'react';
@@ -202,7 +202,7 @@ it.each([
     ),
   ],
 ])('draws random trees with %s as Ink does', async (_, trees) => {
-  const property = fc.asyncProperty(trees, async (tree) => {
+  const property = fc.property(trees, async (tree) => {
     const { ours, inks } = drawWithBoth(tree);
     expect(await readCells(ours)).toEqual(await readCells(inks));
   });

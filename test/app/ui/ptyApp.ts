@@ -65,7 +65,7 @@ export function start(
     ).join('\n');
   };
   const until = async (condition: () => boolean, what: string): Promise<void> => {
-    for (const end = Date.now() + 60_000; !condition(); ) {
+    for (const end = Date.now() + 60_000; !condition();) {
       if (Date.now() > end) throw new Error(`never came: ${what}\n${seen()}`);
       await new Promise((done) => setTimeout(done, 20));
     }

@@ -15,7 +15,7 @@ const pause = () => new Promise((resolve) => setTimeout(resolve, 30));
 /** Waits until all pending work is done and the frame stops changing, even under system load. */
 export async function waitForStableFrame(): Promise<void> {
   await pause();
-  for (let still = 0, seen = ''; still < 3; ) {
+  for (let still = 0, seen = ''; still < 3;) {
     const frame = opened?.frame() ?? '';
     still = frame === seen ? still + 1 : 0;
     seen = frame;

@@ -61,7 +61,7 @@ export class ReplayScheduler {
   async run(): Promise<number> {
     while (await this.runSharedJobs()) await this.cluster.reset();
     const claimNext = (): Job | undefined => this.candidates.find(({ id }) => this.progress.claim(id));
-    for (let job = claimNext(); job; ) {
+    for (let job = claimNext(); job;) {
       const { task } = job;
       const isReusable = (await this.runJob(job, true)) && leavesApplicationIntact(task);
       job = claimNext();

@@ -1,5 +1,5 @@
 // Tests patches: strategic merge cases (verified against `kubectl patch --local`) and algebraic properties of merging.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createMergePatch, createThreeWayJSONMergePatch, mergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
 import { createThreeWayMergePatch, createTwoWayMergePatch } from '#kubernetes/apimachinery/strategicDiff.ts';
@@ -135,13 +135,13 @@ const typed = fc.record(
   { requiredKeys: [] },
 );
 
-test('applying a computed patch yields the modified object', () => {
-  fc.assert(
+test('applying a computed patch yields the modified object', async () => {
+  await fc.assert(
     fc.property(tree, tree, (a, b) => {
       expect(mergePatch(a, createMergePatch(a, b))).toEqual(b);
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(typed, typed, (a, b) => {
       expect(strategicMergePatch(a, createTwoWayMergePatch(a, b, schema), schema)).toEqual(b);
     }),

@@ -1,5 +1,5 @@
 // Tests quantities: canonical forms as kubectl v1.36 prints them, and arithmetic properties.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { canonicalizeQuantity, parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 
@@ -43,8 +43,8 @@ const amount = fc
   .tuple(fc.integer({ min: -1e9, max: 1e9 }), fc.constantFrom('', 'm', 'k', 'Ki', 'Mi', 'Gi', 'e3'))
   .map(([n, suffix]) => `${n}${suffix}`);
 
-test('arithmetic is exact, and the canonical form preserves the value', () => {
-  fc.assert(
+test('arithmetic is exact, and the canonical form preserves the value', async () => {
+  await fc.assert(
     fc.property(amount, amount, (x, y) => {
       const a = parseQuantity(x);
       const b = parseQuantity(y);

@@ -2,11 +2,11 @@ import { array, assert, constantFrom, oneof, property, string, uint8Array } from
 import { expect, it } from 'vitest';
 import { fromBytes, toBytes } from '#lib/formats/bytes.ts';
 
-it('bytes survive a round trip through a string', () => {
+it('bytes survive a round trip through a string', async () => {
   const letters = array(constantFrom('a', '\0', 'é', '€', '😀', '\xed')).map((all) =>
     new TextEncoder().encode(all.join('')),
   );
-  assert(
+  await assert(
     property(
       oneof(
         uint8Array({ maxLength: 40 }),

@@ -1,12 +1,12 @@
 // Tests the splitting and quoting of command lines.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { splitCommandLine, splitShellWords, unquoteWord } from '#lib/formats/shellWords.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 
-it('reads back the words that were quoted', () => {
+it('reads back the words that were quoted', async () => {
   const words = fc.array(fc.string({ unit: fc.constantFrom(...'a \'"\\$\n', '--flag=') }));
-  fc.assert(
+  await fc.assert(
     fc.property(words, (given) => {
       expect(splitShellWords(given.map(quoteWord).join(' ')).map(unquoteWord)).toEqual(given);
     }),

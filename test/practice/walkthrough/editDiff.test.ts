@@ -1,5 +1,5 @@
 // Tests that a displayed edit locates each change, and reproduces the edited text.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { renderEditDiff, splitRow } from '#app/ui/text/editDiff.ts';
@@ -42,13 +42,13 @@ it('refuses a hunk that matches nowhere or twice', () => {
   expect(() => applyEditStrictly(pod, ['-    stdin: true'])).toThrow('this hunk matches in 2 places');
 });
 
-it('reproduces any edit', () => {
+it('reproduces any edit', async () => {
   const line = fc.constantFrom('a:', '  b:', '  - c: 1', '    name: x', '- d', '', '  uid: 1');
   const text = fc.array(line, { maxLength: 25 }).map((lines) => lines.map((each) => `${each}\n`).join(''));
   const property = fc.property(text, text, (before, after) => {
     expect(applyEditStrictly(before, diffEdit(before, after))).toBe(after);
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
 it('continues a long line in the next row, without breaking a word', () => {
@@ -60,7 +60,7 @@ it('breaks in the padding before a value', () => {
   expect(splitRow('IP:          10.244.2.7', 14)).toEqual(['IP:         ', '↳  10.244.2.7']);
 });
 
-it('keeps every character of a line that it splits', () => {
+it('keeps every character of a line that it splits', async () => {
   expect(splitRow('+deb [signed] https://pkgs.k8s.io/v1.37/deb/ /', 24)).toEqual([
     '+deb [signed]',
     '↳  https://pkgs.k8s.io/',
@@ -71,5 +71,5 @@ it('keeps every character of a line that it splits', () => {
     expect(rows.join('\n').replaceAll('\n↳ ', '')).toBe(line);
     expect(rows.filter(({ length }) => length > width)).toEqual([]);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

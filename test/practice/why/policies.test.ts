@@ -1,5 +1,5 @@
 // For random NetworkPolicies, `why` has a cause exactly if the network denies, and each near miss removes that denial.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { findBlockingDirection } from '#kubernetes/network/policies.ts';
 import type { Json } from '#lib/json.ts';
@@ -68,9 +68,9 @@ function relaxField(policy: Json, field: string): Json {
   return copy;
 }
 
-it('agrees with the network', () => {
+it('agrees with the network', async () => {
   const kinds = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(policy, { minLength: 1, maxLength: 3 }), connection, (policies: Json[], denied) => {
       const decide = (all: Json[]) =>
         findBlockingDirection(

@@ -1,6 +1,6 @@
 // For random roles, volumes and nodes: `why` has a cause exactly if the simulator denies, and repairing the fields that
 // it names removes the denial.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Cluster } from '#cluster/index.ts';
 import { serviceAccountUser } from '#kubernetes/apiserver/users.ts';
@@ -147,12 +147,12 @@ const nodes: Scenario = {
 
 it.each(Object.entries({ roles, volumes, nodes }))(
   'agrees with the simulator about %s',
-  (_, { fields, create, works, ask }) => {
+  async (_, { fields, create, works, ask }) => {
     const variants = fc.record(
       Object.fromEntries(Object.entries(fields).map(([field, values]) => [field, fc.constantFrom(...values)])),
     );
     let repairs = 0;
-    for (const values of fc.sample(variants, { seed: 51, numRuns: 25 }).map((each) => ({ ...each }))) {
+    for (const values of (await fc.sample(variants, { seed: 51, numRuns: 25 })).map((each) => ({ ...each }))) {
       for (;;) {
         const cluster = newSandbox();
         create(cluster, values);

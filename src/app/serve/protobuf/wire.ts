@@ -22,7 +22,7 @@ function readVarint(bytes: Buffer, at: number): { value: bigint; end: number } {
 }
 
 export function* readProtobufFields(bytes: Buffer): Generator<ProtobufField> {
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const tag = readVarint(bytes, at);
     const number = Number(tag.value >> 3n);
     const wire = Number(tag.value & 7n);

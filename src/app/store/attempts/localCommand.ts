@@ -119,7 +119,7 @@ export function recordEnvironment(
 /** Records the standard input that a program reads, and its time in an editor. */
 export function* recordWaits(program: Program<number>, recorder: StepRecorder): Program<number> {
   try {
-    for (let result: WaitResult; ; ) {
+    for (let result: WaitResult; ;) {
       const step = program.next(result);
       if (step.done) return step.value;
       recorder.outputShown();

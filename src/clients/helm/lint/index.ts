@@ -10,8 +10,6 @@ import { type LintChartSource, openChartSource } from './chartSource.ts';
 import { type LintFinding, LintFindings, type LintOptions } from './findings.ts';
 import { lintCrds, lintTemplates } from './objects.ts';
 
-export type { LintFinding } from './findings.ts';
-
 function lintValues(
   findings: LintFindings,
   source: LintChartSource,

@@ -99,7 +99,7 @@ function* follow(call: KubectlCall, watch: WatchCursor): Program<number> {
   const { environment, factory } = call;
   const ends = [streamDeadline(call), watchDeadline(watch, environment.now())].filter((end) => end !== undefined);
   const until = ends.length > 0 ? { until: Math.min(...ends) } : {};
-  for (let at: WatchCursor | undefined = watch; at; ) {
+  for (let at: WatchCursor | undefined = watch; at;) {
     const { text, rest } = readWatchChunk(factory.transport(), at);
     environment.stdout(text);
     at = until.until !== undefined && environment.now() >= until.until ? undefined : rest;

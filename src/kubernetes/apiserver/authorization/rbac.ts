@@ -102,7 +102,7 @@ function* matchingBindings(user: AuthenticatedUser, bindings: LazyObjectList): G
   const key = JSON.stringify([user.name, user.groups]);
   const search = users.get(key) ?? { found: [], next: 0 };
   users.set(key, search);
-  for (let i = 0; i < search.found.length || search.next < bindings.length; ) {
+  for (let i = 0; i < search.found.length || search.next < bindings.length;) {
     const one = search.found[i];
     if (one) {
       yield one;

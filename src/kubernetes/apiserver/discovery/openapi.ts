@@ -1,6 +1,5 @@
 // The OpenAPI documents: v3 (an index and one document per group version) and v2 (a single document).
 import { createHash } from 'node:crypto';
-import { groupBy } from '#lib/groupBy.ts';
 import type { Json } from '#lib/json.ts';
 import type { Release } from '#releases/index.ts';
 import { noSuchResource } from '../../apimachinery/status.ts';
@@ -130,7 +129,7 @@ function hashOf(path: string, resources: readonly ResourceDefinition[], { build 
 }
 
 export function buildOpenApiIndex(context: RequestContext): Json {
-  const byPath = groupBy(context.server.resources(), (r) => groupVersionPath(r.group, r.version));
+  const byPath = Map.groupBy(context.server.resources(), (r) => groupVersionPath(r.group, r.version));
   return {
     paths: Object.fromEntries(
       [...byPath]

@@ -1,7 +1,7 @@
 // The shared create and update path to etcd: admission, server-managed metadata, the kind's strategy and validation,
 // generation, managed fields, and removal of objects whose last finalizer is gone.
 
-import { deepCopy, deepEqual, type Json, withFields, withoutField } from '#lib/json.ts';
+import { deepCopy, deepEqual, type Json, withoutField } from '#lib/json.ts';
 import { seededSuffix, seededUuid } from '#lib/sim/index.ts';
 import { type FieldError, invalidValue } from '../../apimachinery/fieldErrors.ts';
 import { copyMetadata, formatTime, type KubeObject } from '../../apimachinery/object.ts';
@@ -268,7 +268,7 @@ export function updateObject(context: ResourceContext, object: Json, old: KubeOb
   for (const text of resource.logic.warnings?.(object, old) ?? []) context.warn(text);
   object.metadata = withoutField(object.metadata, 'resourceVersion');
 
-  const unversioned = withFields(old, { metadata: withoutField(old.metadata, 'resourceVersion') });
+  const unversioned = { ...old, metadata: withoutField(old.metadata, 'resourceVersion') };
   if (deepEqual(object, unversioned) && !server.storage.isStale(resource, old)) return old;
 
   if (!context.isAdmitted) runValidatingAdmission(createAdmissionRequest(context, 'UPDATE', object, old));

@@ -39,7 +39,7 @@ function matchesDay({ days, weekdays }: CronFields, date: Date): boolean {
  */
 function findNextTime(times: CronFields, from: Instant, wallClock: WallClock): Instant | undefined {
   const lastYear = new Date(wallClock(from)).getUTCFullYear() + 5;
-  for (let at = Math.floor(from / minute) * minute + minute; ; ) {
+  for (let at = Math.floor(from / minute) * minute + minute; ;) {
     const date = new Date(wallClock(at));
     const year = date.getUTCFullYear();
     const month = date.getUTCMonth();

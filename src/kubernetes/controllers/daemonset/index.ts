@@ -1,6 +1,5 @@
 // DaemonSet controller: runs one Pod on every eligible node. Mirrors pkg/controller/daemon/daemon_controller.go.
 
-import { groupBy } from '#lib/groupBy.ts';
 import { deepEqual, parseTime } from '#lib/json.ts';
 import type { Instant, RequeueAt } from '#lib/sim/index.ts';
 import { isReady } from '../../apimachinery/conditions.ts';
@@ -80,7 +79,7 @@ function reconcile(key: string, context: ComponentContext): RequeueAt {
     owner: set,
     matches: (labels) => selector.matches(labels),
   });
-  const byNode: PodsByNode = groupBy(pods, getTargetNodeName);
+  const byNode: PodsByNode = Map.groupBy(pods, getTargetNodeName);
   const requeueTimes: Instant[] = [];
   let failure: unknown;
   try {

@@ -24,7 +24,7 @@ function findFreeCidr(cluster: IpPrefix, length: number, allocated: readonly IpP
 
   // biome-ignore lint/complexity/useMathMinMax: Math.max does not accept a BigInt.
   let bits = [...used].reduce((last, each) => (each > last ? each : last), first - size) + size;
-  if (bits >= end) for (bits = first; used.has(bits); ) bits += size;
+  if (bits >= end) for (bits = first; used.has(bits);) bits += size;
   return bits < end ? formatIpPrefix({ family, bits, length }) : undefined;
 }
 

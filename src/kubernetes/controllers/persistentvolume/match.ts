@@ -1,5 +1,4 @@
 // Pure functions that choose a PersistentVolume for a PVC.
-import { groupBy } from '#lib/groupBy.ts';
 import { fromLabelSelector } from '../../apimachinery/labels.ts';
 import { parseQuantity } from '../../apimachinery/quantity.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../apis/types.ts';
@@ -44,7 +43,7 @@ export function findBestMatchForClaim(
 
 /** Groups volumes by access modes: the exact match first, then those with the fewest extra modes. */
 function groupByAccessModes(volumes: readonly PersistentVolume[], desired: readonly string[]): PersistentVolume[][] {
-  const groups = groupBy(volumes, (volume) => [...accessOf(volume)].sort().join());
+  const groups = Map.groupBy(volumes, (volume) => [...accessOf(volume)].sort().join());
   const exact = [...desired].sort().join();
   const length = (key: string): number => (key === exact ? 0 : key.split(',').length);
   return [...groups].sort(([a], [b]) => length(a) - length(b) || (a < b ? -1 : 1)).map(([, group]) => group);

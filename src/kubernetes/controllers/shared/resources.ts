@@ -1,6 +1,5 @@
 // Enumerates all listable and deletable resources, including custom ones, for controllers that handle every kind.
 
-import { groupBy } from '#lib/groupBy.ts';
 import { baselineRelease } from '#releases/index.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import {
@@ -37,7 +36,7 @@ const builtIn: readonly DeletableResource[] = builtInResources
     namespaced: info.namespaced,
   }));
 
-const builtInByKind = groupBy(builtIn, ({ kind }) => kind);
+const builtInByKind = Map.groupBy(builtIn, ({ kind }) => kind);
 
 function listCustomResources(client: Client): DeletableResource[] {
   const isServed = ({ status }: CustomResourceDefinition): boolean =>

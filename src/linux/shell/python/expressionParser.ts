@@ -292,7 +292,7 @@ function findFieldEnd(text: string, from: number, stops: string): number {
 /** Splits an f-string into literal text and replacement fields such as `{name!r:>10}`. */
 function parseFormat(text: string, token: StringToken): (string | PyFormatField)[] {
   const parts: (string | PyFormatField)[] = [];
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const literal = /^(?:\{\{|\}\}|[^{}])+/.exec(text.slice(at))?.[0];
     if (literal) {
       const plain = literal.replace(/([{}])\1/g, '$1');

@@ -7,7 +7,7 @@ import { PatternError, parsePosixRegex, type RegexNode, type RegexSyntax } from 
 import { PerlRegexParser } from './perl.ts';
 import { type CodePointRange, wordRanges } from './sets.ts';
 
-export { bareClassMessage, PatternError, type RegexSyntax } from './grammar.ts';
+export { bareClassMessage } from './grammar.ts';
 
 export interface RegexMatch {
   index: number;
@@ -201,7 +201,7 @@ export class CompiledRegex {
   /** Yields all matches in order. An empty match directly after another match is skipped. */
   *all(text: string): Generator<RegexMatch> {
     let before = -1;
-    for (let from = 0; from <= text.length; ) {
+    for (let from = 0; from <= text.length;) {
       const found = this.exec(text, from);
       if (!found) return;
       if (found.end > found.index || found.index !== before) yield found;

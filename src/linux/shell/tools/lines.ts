@@ -173,7 +173,7 @@ export const yes = defineTool([], function* (call, { words }) {
   const line = `${words.length > 0 ? words.join(' ') : 'y'}\n`;
   const isBulk = call.out instanceof Pipe || call.out.path !== undefined;
   let chunk = line.repeat(1000);
-  for (let produced = 0; ; ) {
+  for (let produced = 0; ;) {
     produced += chunk.length;
     if (produced > bulkBytes) call.shell.tasks.countBulkChunk();
     yield* write(call.out, chunk);

@@ -90,7 +90,7 @@ function fieldsOf(line: string, separator: string | undefined): { from: number; 
   if (separator === undefined)
     for (const found of line.matchAll(/\s*\S+/g)) fields.push({ from: found.index, to: found.index + found[0].length });
   else
-    for (let from = 0; from <= line.length; ) {
+    for (let from = 0; from <= line.length;) {
       const end = line.indexOf(separator, from);
       fields.push({ from, to: end < 0 ? line.length : end });
       from = end < 0 ? line.length + 1 : end + separator.length;

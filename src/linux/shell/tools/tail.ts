@@ -37,7 +37,7 @@ function* follow(call: CommandCall, paths: readonly string[], hasTitles: boolean
   const texts = new Map(paths.map((path) => [path, read(path)]));
   const followers = new Map(paths.map((path) => [path, shell.machine.files.follow?.(shell.resolve(path))]));
 
-  for (let last = paths.at(-1); ; ) {
+  for (let last = paths.at(-1); ;) {
     yield { for: 'change' };
     const isOnlyPrinted = paths.length === 1 && call.out.path === undefined && shell.tasks.hasSingleTask;
     for (const [path, seen] of texts) {

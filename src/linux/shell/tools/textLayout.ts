@@ -94,7 +94,7 @@ export const comm = defineTool(
       disordered.add(file);
       printToolError(call, `file ${file} is not in sorted order`);
     };
-    for (let i = 0, j = 0; i < a.length || j < b.length; ) {
+    for (let i = 0, j = 0; i < a.length || j < b.length;) {
       const left = a[i];
       const right = b[j];
       const column =

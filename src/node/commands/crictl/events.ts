@@ -60,7 +60,7 @@ export const events: UrfaveAction = function* (context): ShellProgram<void> {
         .listContainers()
         .map((container) => [container.id, container]),
     );
-  for (let before = listed(); ; ) {
+  for (let before = listed(); ;) {
     yield { for: 'instant', at: machineOf(call).now() + 1_000 };
     const now = listed();
     for (const change of diffContainers(before, now)) {

@@ -13,7 +13,7 @@ export function* pollUntil(
   every = 500,
 ): ShellProgram<boolean> {
   const machine = machineOf(call);
-  for (const end = machine.now() + timeoutMs; machine.now() < end; ) {
+  for (const end = machine.now() + timeoutMs; machine.now() < end;) {
     if (condition()) return true;
     yield* call.out.drain();
     yield { for: 'instant', at: machine.now() + every };

@@ -5,7 +5,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { Client } from '#kubernetes/client/index.ts';
 import { imageTagOf } from '#lib/formats/imageReference.ts';
 import { compareVersions } from '#lib/formats/versionOrder.ts';
-import { groupPairs } from '#lib/groupBy.ts';
+import { groupPairs } from '#lib/groupPairs.ts';
 import type { CommandCall } from '#linux/shell/index.ts';
 import { getInstalledVersion } from './host.ts';
 import type { InitConfiguration } from './phases/configuration.ts';

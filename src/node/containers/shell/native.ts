@@ -2,7 +2,6 @@
 // keeps running.
 
 import { describeCrash } from '#lib/crash.ts';
-import { withFields } from '#lib/json.ts';
 import type { ShellCommand } from '#linux/shell/index.ts';
 import type { ProgramFactory } from '../images/image.ts';
 import { dnsPathPrefix, resolveFqdn } from '../nameResolution.ts';
@@ -59,7 +58,7 @@ export function startNativeProgram(
   return replayLog.begin(
     file,
     (path) => path.startsWith(dnsPathPrefix) || mayChange(start, path),
-    (read) => runOrCrash(run, withFields(start, { file: read, portsInUse: taken, ...(renewed ? { renewed } : {}) })),
+    (read) => runOrCrash(run, { ...start, file: read, portsInUse: taken, ...(renewed ? { renewed } : {}) }),
   );
 }
 

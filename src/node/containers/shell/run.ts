@@ -30,7 +30,7 @@ export function runContainerProgram(
 ): ShellRunResult {
   let interruptAt = interruptedAt;
   try {
-    for (let step = program.next(); ; ) {
+    for (let step = program.next(); ;) {
       if (step.done) return { ending: { at: world.clock, code: step.value } };
       const halted = world.pass(step.value);
       if (!halted) step = program.next();

@@ -1,7 +1,6 @@
 // Adapts the objects of a correct script to the names that the user chose, where the task leaves them open.
 
 import type { ClusterState } from '#cluster/index.ts';
-import { groupBy } from '#lib/groupBy.ts';
 import { isObject, type Json, mapValues } from '#lib/json.ts';
 import { hasKind } from '../../labs/checks/inputs.ts';
 import type { CheckResult } from '../../labs/index.ts';
@@ -72,7 +71,7 @@ export function divideRoles(task: DiagnosedTask, mine: ObjectIndex, solved: Clus
   };
   for (const id of wanted.filter((each) => /^(Cluster)?Role\//.test(each))) {
     const roles = listPeers(id).filter((each) => each === id || !reference.has(each));
-    const parts = groupBy(reference.get(id)?.rules ?? [], (rule) =>
+    const parts = Map.groupBy(reference.get(id)?.rules ?? [], (rule) =>
       findMostSimilar(roles, (each) => mine.get(each)?.rules, [rule]),
     );
     const bindings = wanted.filter((each) => reference.get(each)?.roleRef?.name === parseObjectId(id).name);

@@ -1,6 +1,5 @@
 // Diagnoses an incident or a step without a solution, by testing the user's own changes. It quotes only what the user
 // wrote, and repairs a fault only once they have touched it, so that the others stay hidden.
-import { groupBy } from '#lib/groupBy.ts';
 import type { CheckResult } from '../../labs/index.ts';
 import type { Cause } from '../../why/types.ts';
 import { traceMisplacement, traceWriter } from '../blame/index.ts';
@@ -57,7 +56,7 @@ export const listChanges = ({ task, state }: Verifier, work: Work): Difference[]
 
 /** Returns the changes of each command, the latest first. Scratch objects rarely do harm, so new objects come last. */
 export function groupChanges(work: Work, changes: readonly Difference[]): Difference[][] {
-  const groups = [...groupBy(changes, (each) => findWriter(work, each) ?? each.subject)];
+  const groups = [...Map.groupBy(changes, (each) => findWriter(work, each) ?? each.subject)];
   const rankOf = ([step, edits]: (typeof groups)[number]): number =>
     edits.every((edit) => edit.type === 'object' && edit.mine) || typeof step === 'string'
       ? -1

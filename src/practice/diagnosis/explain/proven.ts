@@ -1,6 +1,5 @@
 // States the first mistake that a proven repair corrects, or else the next piece of work.
 
-import { groupBy } from '#lib/groupBy.ts';
 import { isCrossed } from '../../labs/index.ts';
 import { listWrites } from '../blame/attempts.ts';
 import { findUnparsedManifest, isAttemptAt, wouldWrite } from '../blame/failures.ts';
@@ -157,7 +156,7 @@ function groupEdits(traced: readonly TracedEdit[], edits: readonly Difference[])
       traced[0];
     return owner?.origin.step ?? owner;
   };
-  return [...groupBy(ordered, keyOf).values()];
+  return [...Map.groupBy(ordered, keyOf).values()];
 }
 
 /** Only the user's own change shows that they know the place of a hidden fault. */

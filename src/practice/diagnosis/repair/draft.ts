@@ -1,7 +1,6 @@
 // Drafts what a user would type to make some edits, and to run some commands of the solution.
 
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
-import { groupBy } from '#lib/groupBy.ts';
 import { normalizeLines } from '../../labs/checks/file.ts';
 import { correctManifest } from '../../why/input/manifest.ts';
 import { kubectlCommand, namespaceFlag } from '../../why/steps.ts';
@@ -234,8 +233,8 @@ export class RepairDraft {
     const orderOf = (edit: Difference): number =>
       isRestart(edit) || edit.type === 'unit' ? 9 : isExtra(edit) && !isPart(edit) ? -1 : creationOrderOf(edit);
     const sorted = edits.toSorted((a, b) => this.phaseOf(a) - this.phaseOf(b) || orderOf(a) - orderOf(b));
-    const phases = [...groupBy(sorted, (edit) => this.phaseOf(edit)).values()].map((phase) => {
-      const groups = groupBy(phase, (edit) => `${isPart(edit) || edit.type} ${edit.host} ${edit.subject}`);
+    const phases = [...Map.groupBy(sorted, (edit) => this.phaseOf(edit)).values()].map((phase) => {
+      const groups = Map.groupBy(phase, (edit) => `${isPart(edit) || edit.type} ${edit.host} ${edit.subject}`);
       return [...groups.values()].flatMap((group) => (group[0] ? this.change(group[0], group) : []));
     });
     const pause = this.style === 'natural' ? [] : [waitFor(waits.long)];

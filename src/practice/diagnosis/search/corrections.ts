@@ -3,7 +3,6 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { builtInResources } from '#kubernetes/apis/resources.ts';
 import { isTypo } from '#lib/formats/editDistance.ts';
-import { groupBy } from '#lib/groupBy.ts';
 import { deepEqual, isObject } from '#lib/json.ts';
 import {
   type Difference,
@@ -178,7 +177,7 @@ function correctNamedSettings({ state, results }: Verifier, written: readonly Di
 /** Returns alternative repairs. The same slip in several places is one of them. */
 function toAlternatives(edits: readonly PartDifference[]): PartDifference[][] {
   const distinct = new Map(edits.map((edit) => [JSON.stringify(edit), edit]));
-  const groups = groupBy([...distinct.values()], ({ subject, mine, reference }) =>
+  const groups = Map.groupBy([...distinct.values()], ({ subject, mine, reference }) =>
     JSON.stringify([subject, mine, reference]),
   );
   return [...groups.values()].slice(0, maxCorrections);

@@ -23,7 +23,7 @@ function bisect<Item>(
   given: readonly Item[] = [],
 ): Item[] {
   const kept = [...given];
-  for (let count = items.length; count > 0 && !(kept.length > 0 && passes(kept)); ) {
+  for (let count = items.length; count > 0 && !(kept.length > 0 && passes(kept));) {
     const passesWith = (length: number): boolean => passes([...items.slice(0, length), ...kept]);
     // The likely items are first, so the steps start small.
     let low = 0;

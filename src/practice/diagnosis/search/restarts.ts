@@ -2,7 +2,6 @@
 
 import type { ClusterState } from '#cluster/index.ts';
 import { listStoredObjects } from '#cluster/storedObjects.ts';
-import { groupBy } from '#lib/groupBy.ts';
 import {
   type Difference,
   isPart,
@@ -27,7 +26,7 @@ const hasPods = (id: string): boolean => /^(Pod|Deployment|StatefulSet|DaemonSet
 /** Returns the UIDs of the Pods of each workload, and of each Pod without an owner. */
 function listPodsByOwner(state: ClusterState): Map<string, string> {
   const pods = listStoredObjects(state, 'Pod');
-  const groups = groupBy(pods, ({ metadata: { name, namespace, ownerReferences } }) => {
+  const groups = Map.groupBy(pods, ({ metadata: { name, namespace, ownerReferences } }) => {
     const owner = ownerReferences?.[0];
     if (owner?.kind === 'ReplicaSet') return `Deployment/${namespace}/${owner.name.replace(/-\w+$/, '')}`;
     return `${owner?.kind ?? 'Pod'}/${namespace}/${owner?.name ?? name}`;

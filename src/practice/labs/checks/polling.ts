@@ -31,7 +31,7 @@ export function pollTogether<Spec>(
   { isSettled, logs }: { isSettled?(): boolean; logs?: ReadonlyMap<Spec, InputLog> | undefined },
 ): Map<Spec, readonly Finding[]> {
   const found = new Map<Spec, readonly Finding[]>();
-  for (let waiting = [...checks]; waiting.length > 0; ) {
+  for (let waiting = [...checks]; waiting.length > 0;) {
     const hasSettled = isSettled?.();
     const times: Instant[] = [];
     waiting = waiting.filter(([spec, polls]) => {

@@ -53,7 +53,7 @@ function* pollAfterReboot(spec: RebootSpec, copy: LabCluster, original: LabClust
   const { host, within = defaults.within, hold = defaults.hold } = spec;
   const observe = createObserver(spec, copy);
   const last = copy.now + within * 1000;
-  for (let since: number | undefined; ; ) {
+  for (let since: number | undefined; ;) {
     const seen = observe();
     since = seen.passes ? (since ?? copy.now) : undefined;
     if (since !== undefined && copy.now - since >= hold * 1000) return [];

@@ -8,7 +8,7 @@ import { type ApiGetter, type DashboardTableRow, readTable } from './table.ts';
 
 export type { NodeLoad } from './load.ts';
 export type { DashboardHealth, DashboardPodSummary } from './pod.ts';
-export { type ApiGetter, createApiGetter } from './table.ts';
+export { createApiGetter } from './table.ts';
 
 export interface DashboardNodeSummary {
   kind: 'node';

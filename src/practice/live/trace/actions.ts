@@ -1,7 +1,6 @@
 // Selects the trace steps that a tutorial's picture shows, and summarizes them as short actions.
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { isMirror } from '#kubernetes/apis/core/pod/drain.ts';
-import { groupBy } from '#lib/groupBy.ts';
 import type { Translations } from '../../i18n/index.ts';
 import { abbreviateObjectName, type TraceStep } from './steps.ts';
 
@@ -81,7 +80,7 @@ function describeObject(step: TraceStep, count: number, translations: Translatio
 /** Steps with the same verb and kind of object become one action, at the position of the last one. */
 export function describeActions(steps: readonly TraceStep[], translations: Translations): ComponentAction[] {
   const keyOf = (step: TraceStep): string => [verbOf(step), step.resource.kind, step.params.node].join();
-  return [...groupBy(steps.toReversed(), keyOf).values()].reverse().flatMap((group) => {
+  return [...Map.groupBy(steps.toReversed(), keyOf).values()].reverse().flatMap((group) => {
     const [last] = group;
     if (!last) return [];
     const count = new Set(group.map(({ change }) => change.object.metadata.name)).size;

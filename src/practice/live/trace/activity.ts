@@ -3,7 +3,6 @@
 import type { Cluster } from '#cluster/index.ts';
 import { listServedObjects } from '#cluster/storedObjects.ts';
 import { isMirror } from '#kubernetes/apis/core/pod/drain.ts';
-import { groupBy } from '#lib/groupBy.ts';
 import { isActive } from '#linux/host/index.ts';
 import type { Translations } from '../../i18n/index.ts';
 import {
@@ -52,7 +51,7 @@ function roleOf({ actor: { component }, change }: TraceStep): string {
 function orderSteps(steps: readonly TraceStep[]): TraceStep[][] {
   const startOf = (group: readonly TraceStep[]): number =>
     (group.find(({ kind }) => kind === 'starting') ?? group[0])?.revision ?? 0;
-  return [...groupBy(steps, roleOf).values()].sort((a, b) => startOf(a) - startOf(b));
+  return [...Map.groupBy(steps, roleOf).values()].sort((a, b) => startOf(a) - startOf(b));
 }
 
 /** Names the user's running Pods on a node. */

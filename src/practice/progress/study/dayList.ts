@@ -210,7 +210,7 @@ export class DayList {
     const listPlanned = (): TaskOutline[] => this.listTasks(this.items.filter(isPending));
     const fitsIn = (target: number): boolean => model.minutesFor(target) <= this.minutesLeft + minutes - this.minutes;
     const tests = listFirstTests(model, listPlanned);
-    for (let count = 0, misses = 0; count < maxCount && misses < maxLongTests && fitsIn(shortestTest); ) {
+    for (let count = 0, misses = 0; count < maxCount && misses < maxLongTests && fitsIn(shortestTest);) {
       const { value: task, done } = tests.next();
       if (done) return false;
       // A test that is longer than the user's day would otherwise never be planned.

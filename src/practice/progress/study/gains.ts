@@ -1,5 +1,4 @@
 // What each day has gained. A gain belongs to its day and has no total, so that nothing competes with the estimate.
-import { groupBy } from '#lib/groupBy.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { listFinishTimes } from '../index.ts';
 import { retentionDays } from './history.ts';
@@ -92,8 +91,8 @@ function listTaskGains(model: StudyModel): Gain[] {
     return state;
   };
   const closings = model.losses.retests.filter(({ hasClosed }) => hasClosed);
-  const closed = groupBy(closings, ({ result }) => result);
-  const opened = groupBy(model.losses.all, ({ result }) => result);
+  const closed = Map.groupBy(closings, ({ result }) => result);
+  const opened = Map.groupBy(model.losses.all, ({ result }) => result);
 
   return model.tasks.flatMap((task) => {
     const subjects = listSubjects(task.lab).map(stateOf);

@@ -1,5 +1,5 @@
 // The drills that a sprint can have, and the figures of past sprints, which are derived from the saved runs.
-import { groupPairs } from '#lib/groupBy.ts';
+import { groupPairs } from '#lib/groupPairs.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type Drill, worksOffline } from '../../labs/index.ts';
 import type { DrillRun } from '../index.ts';

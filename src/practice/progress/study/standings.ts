@@ -1,5 +1,4 @@
 // The user's standing on single labs and drills: the last result, and when a review is due.
-import { groupBy } from '#lib/groupBy.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type Drill, type DrillGroup, type Lab, worksOffline } from '../../labs/index.ts';
 import type { DrillRun, UserProgress } from '../index.ts';
@@ -53,7 +52,7 @@ export interface DrillStanding {
 }
 
 export const groupRunsByDrill = (runs: readonly DrillRun[]): Map<string, DrillRun[]> =>
-  groupBy(runs, ({ drill }) => drill);
+  Map.groupBy(runs, ({ drill }) => drill);
 
 /** Returns the drill's last run without the solution, if that was a miss. Skipping a drill that needs the internet is none. */
 export function findOpenMiss(drill: Drill, runs: readonly DrillRun[]): DrillRun | undefined {

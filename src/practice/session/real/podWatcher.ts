@@ -66,7 +66,7 @@ export class PodWatcher {
   settle(limit: Instant): void {
     const { world } = this;
     if (!world.ownObjects?.().length) return;
-    for (let busyAt = world.now; world.now < Math.min(limit, busyAt + quietPeriod); ) {
+    for (let busyAt = world.now; world.now < Math.min(limit, busyAt + quietPeriod);) {
       world.advance(world.now + pollInterval);
       if (this.poll()) busyAt = world.now;
     }

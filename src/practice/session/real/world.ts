@@ -66,7 +66,7 @@ export function awaitingServiceAccounts({ transport, now, sleep }: RealServer): 
       if (request.path !== '/api/v1/namespaces' || response.code !== 201 || request.query?.dryRun) return response;
       const path = `${request.path}/${response.body.metadata.name}/serviceaccounts/default`;
       const isMissing = () => transport.request({ method: 'GET', path, credential: request.credential }).code === 404;
-      for (const limit = now() + serviceAccountTimeout; isMissing() && now() < limit; ) sleep(pollInterval);
+      for (const limit = now() + serviceAccountTimeout; isMissing() && now() < limit;) sleep(pollInterval);
       return response;
     },
   };

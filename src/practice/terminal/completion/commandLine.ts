@@ -28,7 +28,7 @@ class Scanner {
   constructor(private readonly line: string) {}
 
   scan(): PartialCommandLine {
-    for (let i = 0; i < this.line.length; ) i += this.take(i);
+    for (let i = 0; i < this.line.length;) i += this.take(i);
     const command = this.words.findIndex((word) => !commandPrefixKeywords.has(word) && !isAssignment(word));
     const current = this.word ?? '';
     return {

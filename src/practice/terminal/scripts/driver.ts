@@ -32,7 +32,7 @@ export function runScripts(
   { total = day, withoutProgress = total, work, isOver }: ScriptLimits,
 ): ScriptLimit | undefined {
   const end = clock.now + total;
-  for (let running = scripts; ; ) {
+  for (let running = scripts; ;) {
     for (const script of running) if (script.wakesOnChange || script.wakesAt <= clock.now) script.resume(end);
     running = running.filter((script) => !script.outcome && !isOver?.(script));
     if (running.length === 0) return undefined;

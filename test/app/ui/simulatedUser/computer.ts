@@ -127,7 +127,7 @@ export class Computer {
     window.app.tick();
 
     let frame = '';
-    for (let still = 0; still < 2; ) {
+    for (let still = 0; still < 2;) {
       await new Promise((resolve) => setTimeout(resolve, 20));
       const isBusy = this.runningJobs > 0 || /\.\.\. *(\^G Menu)?$/.test(window.frame());
       still = window.frame() === frame && !isBusy ? still + 1 : 0;

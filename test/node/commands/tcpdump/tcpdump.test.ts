@@ -228,7 +228,7 @@ it("tcpdump in a container captures its Pod's interface, in the background or in
   });
   const lines = ['tcpdump -tnqi eth0 port 81', 'echo fish > x; tail -f x', 'exit'];
   let step = program.next();
-  for (let quiet = 0; !step.done; ) {
+  for (let quiet = 0; !step.done;) {
     const wait = step.value;
     quiet = wait.for === 'line' ? 0 : quiet + 1;
     if (wait.for === 'instant') user.cluster.advance(wait.at);

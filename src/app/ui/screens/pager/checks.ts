@@ -1,6 +1,5 @@
 // Renders a check result: points, status, expected and found values, and why the check matters.
 import { revealInvisible } from '#lib/formats/printable.ts';
-import { groupBy } from '#lib/groupBy.ts';
 import type { Translations } from '#practice/i18n/index.ts';
 import { type CheckResult, checkStatusOf, type LabScore, withLimitNote } from '#practice/labs/index.ts';
 import { printable } from '#practice/session/index.ts';
@@ -126,7 +125,9 @@ export function mergeRepeatedFindings(results: readonly ShownResult[]): ShownRes
   const isNew = (value: object): boolean => shown.size < shown.add(JSON.stringify(value)).size;
   return results.map(({ cause, why, ...result }) => {
     const fresh = result.findings.filter(({ expected, found }) => isNew({ expected, found }));
-    const groups = groupBy(fresh, (finding) => (finding.found.length < minRepeatedLength ? finding : finding.found));
+    const groups = Map.groupBy(fresh, (finding) =>
+      finding.found.length < minRepeatedLength ? finding : finding.found,
+    );
     const findings = [...groups.values()].flatMap((group) =>
       group.slice(0, 1).map((first) => ({ ...first, expected: group.map(({ expected }) => expected).join('; ') })),
     );

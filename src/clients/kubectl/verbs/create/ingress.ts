@@ -1,5 +1,5 @@
 // kubectl create ingress: rules such as host/path=service:port,tls=secret.
-import { groupPairs } from '#lib/groupBy.ts';
+import { groupPairs } from '#lib/groupPairs.ts';
 import type { Json } from '#lib/json.ts';
 import { CommandError, type KubectlVerb } from '../../call.ts';
 import { buildObjectMeta, defineCreateSubcommand, splitPair } from './shared.ts';

@@ -39,7 +39,7 @@ function* deleteAll(call: KubectlCall, pods: readonly KubeObject[], timeout: num
   }
   if (isDryRun) return;
   const end = call.environment.now() + timeout;
-  for (let left = [...pods]; ; ) {
+  for (let left = [...pods]; ;) {
     left = left.filter((pod) => !checkPodDeleted(call, pod, 'deleted', 'deletion failed'));
     if (left.length === 0) return;
     if (call.environment.now() >= end) throw new CommandError('context deadline exceeded');

@@ -43,7 +43,7 @@ export function resolveSchemaField(path: string, schema: Json, withBrackets = tr
   let at = schema;
   let root = '';
   let text = '';
-  for (let i = 0; i < tokens.length; ) {
+  for (let i = 0; i < tokens.length;) {
     const step = parseStep(tokens.slice(i, i + 3), withBrackets);
     if (typeof step === 'string') return step;
     const { name } = step;

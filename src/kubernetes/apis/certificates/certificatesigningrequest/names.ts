@@ -1,7 +1,7 @@
 // Extracts the subject and the subject alternative names from a certificate signing request.
 
 import { formatIpBytes } from '#lib/formats/ip.ts';
-import { groupPairs } from '#lib/groupBy.ts';
+import { groupPairs } from '#lib/groupPairs.ts';
 import {
   type DerValue,
   decodeNameAttributes,

@@ -33,7 +33,7 @@ function findFirstMatch(patterns: readonly CompiledRegex[], line: string, from: 
 }
 
 function* matchesIn(patterns: readonly CompiledRegex[], line: string): Generator<RegexMatch> {
-  for (let from = 0; from <= line.length; ) {
+  for (let from = 0; from <= line.length;) {
     const found = findFirstMatch(patterns, line, from);
     if (!found) return;
     if (found.end > found.index) yield found;

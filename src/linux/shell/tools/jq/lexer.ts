@@ -46,7 +46,7 @@ export class JqLexer {
   /** Reads tokens up to the end of input or, with `isInner`, the parenthesis that closes an interpolation. */
   tokens(isInner = false): JqToken[] {
     const out: JqToken[] = [];
-    for (let depth = 0; ; ) {
+    for (let depth = 0; ;) {
       this.take(blank);
       const at = this.at;
       if (at >= this.text.length) {

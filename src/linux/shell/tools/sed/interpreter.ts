@@ -84,7 +84,7 @@ export class SedInterpreter {
 
   private *cycle(): ShellProgram<ControlFlow> {
     const { script } = this;
-    for (let i = 0; ; ) {
+    for (let i = 0; ;) {
       const one = script[i];
       if (one === undefined) break;
       if ((yield* this.isChosen(one)) === one.isNegated) {

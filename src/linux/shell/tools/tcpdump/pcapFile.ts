@@ -38,7 +38,7 @@ export function readPcap(file: Buffer): { type: PcapLinkType; longest: number; p
   const type = (Object.keys(linkTypes) as PcapLinkType[]).find((each) => linkTypes[each].number === number);
   if (!type) return undefined;
   const packets: CapturedPacket[] = [];
-  for (let at = 24; at + 16 <= file.length; ) {
+  for (let at = 24; at + 16 <= file.length;) {
     const [seconds = 0, rest = 0, size = 0, length = 0] = [0, 4, 8, 12].map((offset) => file.readUInt32LE(at + offset));
     packets.push({ at: seconds * second + rest, bytes: file.subarray(at + 16, at + 16 + size), length });
     at += 16 + size;

@@ -45,7 +45,7 @@ const namedFlags = [
 
 function formatTcpOptions(options: Buffer): string {
   const out: string[] = [];
-  for (let at = 0; at < options.length; ) {
+  for (let at = 0; at < options.length;) {
     const kind = options.readUInt8(at);
     if (kind === 0) return [...out, 'eol'].join(',');
     if (kind === 1) out.push('nop');

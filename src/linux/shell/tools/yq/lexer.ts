@@ -48,7 +48,7 @@ function readToken(expression: string, at: number): YqToken {
 
 export function tokenize(expression: string): YqToken[] {
   const tokens: YqToken[] = [];
-  for (let at = 0; at < expression.length; ) {
+  for (let at = 0; at < expression.length;) {
     const token = readToken(expression, at);
     if (token.kind !== 'space') tokens.push(token);
     at += token.text.length;

@@ -29,7 +29,7 @@ function* runInContainer(call: CommandCall, run: Run, path: string): ShellProgra
     resolve: (name) => resolveFromContainer(world, name),
     now: () => world.clock,
   });
-  for (let step = program.next(); ; ) {
+  for (let step = program.next(); ;) {
     yield* out.drain();
     if (step.done) return step.value;
     const wait = step.value;

@@ -1,5 +1,4 @@
 // The nginx executable: it serves requests, tests its configuration, or signals the running master process.
-import { withFields } from '#lib/json.ts';
 import { memoizeByReads } from '#lib/memoize.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { resolveAtStartup } from '../../nameResolution.ts';
@@ -242,10 +241,11 @@ function startServer(
   const { said: lines, written } = start.argv[0]?.endsWith('entrypoint.sh')
     ? runEntrypointScripts(start, site)
     : { said: [], written: [] };
-  const inside = withFields(start, {
+  const inside = {
+    ...start,
     file: (path: string) =>
       written.findLast((each) => each.path === path)?.text ?? withWrittenFiles(start.file(path), path, written),
-  });
+  };
   const first = lines.map((text, i) => ({ after: 5 + i, text }));
   const configuration = loadConfigurationOr(inside, options, (problem) => createFailedServer(start, first, [problem]));
   if (isProgram(configuration)) return configuration;
@@ -274,13 +274,14 @@ function startServer(
       method === 'tls' ? selectCertificate(inside, configuration, version, port, path) : { status: 0, body: '' },
   });
   const isDaemon = findDirectiveArgs(configuration.main, 'daemon')?.[0] !== 'off';
-  return withFields(program, {
+  return {
+    ...program,
     shutdownLog: (at: Instant) => (printsNotices ? buildShutdownNotices(workers, at) : []),
     reloads: true,
     asksNetwork: findBackendHosts(configuration).length > 0,
     ...(isDaemon ? { isDaemon } : {}),
     ...(changes.length > 0 ? { changes: (until: Instant) => changes.filter(({ at }) => at <= until) } : {}),
-  });
+  };
 }
 
 /** Adds newly written files to a directory listing. */

@@ -44,7 +44,7 @@ function readWord(text: string, from: number): { text: string; end: number } | u
 
 function* tokenize(text: string, file: string): Generator<Token> {
   let line = 1;
-  for (let i = 0; i < text.length; ) {
+  for (let i = 0; i < text.length;) {
     const char = text.charAt(i);
     if (char === '\n') line++;
     if (/\s/.test(char)) i++;

@@ -82,7 +82,7 @@ function createTable(context: Context): SqlResult {
 
   reader.need('(');
   const columns: SqlTable['columns'] = [];
-  for (let isOpen = true; isOpen; ) {
+  for (let isOpen = true; isOpen;) {
     const words: string[] = [];
     for (;;) {
       const { text, sort } = reader.word();

@@ -91,7 +91,7 @@ export class SqlTokenReader {
 
   /** Skips past the matching closing parenthesis. */
   skipBrackets(): void {
-    for (let depth = 1; depth > 0; ) {
+    for (let depth = 1; depth > 0;) {
       const { text, sort } = this.word();
       if (sort === 'sign') depth += text === '(' ? 1 : text === ')' ? -1 : 0;
     }

@@ -1,5 +1,5 @@
 // The comparison of permissions agrees with asking the API server's RBAC authorizer about every request.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { rbacAuthorizer } from '#kubernetes/apiserver/authorization/rbac.ts';
@@ -82,10 +82,10 @@ const requests: Omit<AuthorizationAttributes, 'user'>[] = ['get', 'list', 'other
   ),
 ]);
 
-it('finds an excess exactly if the authorizer allows some user a request that it did not allow before', () => {
+it('finds an excess exactly if the authorizer allows some user a request that it did not allow before', async () => {
   const outcomes = new Set<boolean>();
   const toGrants = (bindings: Binding[]) => bindings.map((each) => ({ ...each, subject: toSubjectKey(each.subject) }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(binding, { minLength: 3, maxLength: 9 }), binding, (before, added) => {
       const after = [...before.slice(1), added];
       const old = toRuleSource(before);

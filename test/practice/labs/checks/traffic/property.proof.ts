@@ -1,5 +1,5 @@
 // The comparison of traffic agrees with asking the simulated network about every connection.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { NetworkObjectCache } from '#kubernetes/network/objectCache.ts';
@@ -106,10 +106,10 @@ function toPeer(connection: SetMember, end: string): ConnectionPeer {
   return { ip, pod: createPod(name, labelsOf('app', 'label')) };
 }
 
-it('finds a newly allowed or denied connection exactly if there is one, and its example is such a connection', () => {
+it('finds a newly allowed or denied connection exactly if there is one, and its example is such a connection', async () => {
   const outcomes = new Set<string>();
   const pods = createPods(namespaces.keys());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(policy, { minLength: 1, maxLength: 4 }), policy, (before, added) => {
       const after = [...before, added];
       const old = createNetwork(before);

@@ -68,7 +68,7 @@ function recordsOf({ name: zone, records }: Zone, name: string): readonly Resour
   if (own.length > 0) return own;
   // A name with only subdomains exists but has no records (an empty non-terminal).
   if (records.some((record) => isWithinZone(record.name, name))) return [];
-  for (let above = name; above !== zone && above.includes('.'); ) {
+  for (let above = name; above !== zone && above.includes('.');) {
     above = above.slice(above.indexOf('.') + 1);
     const any = records.filter((record) => record.name === `*.${above}`);
     if (any.length > 0) return any.map((record) => ({ ...record, name }));
