@@ -256,7 +256,7 @@ export function createOtherRulesCheck(site: Site, siblings: readonly string[] = 
   const check = constraintCheck(
     targetOf(site),
     'other-rules',
-    'No other requests are routed or changed',
+    'No additional rule routes or changes requests',
     'An additional rule exposes more of the application, or changes what it receives.',
     { that: `size(${excess}) <= ${missing}`, expect: 'no other rules', found: excess },
     isIngress && expectNone(changes, 'no annotation that changes how requests are routed'),
