@@ -267,7 +267,7 @@ it('rejects unknown commands and extra arguments', () => {
     "2> error: unknown command 'frobnicate'\n2> (Run `cka-lab --help` to list the commands.)\n=> 1\n",
   );
   expect(type('cka-lab next now')).toBe(
-    "2> error: too many arguments for 'next'. Expected 0 arguments but got 1.\n=> 1\n",
+    "2> error: too many arguments for 'next'. Expected 0 arguments but got 1: now.\n=> 1\n",
   );
 });
 

@@ -1,10 +1,12 @@
 // Expected screens that take their text from the built-in labs and pages, so that rewording a lab does not break these
 // tests.
+
 import { inEnglish, plainTheme } from '#app/cli/text/outputStyle.ts';
 import { readLabs, readPages } from '#app/content/labs.ts';
 import { renderItemRow } from '#app/ui/text/items.ts';
 import { renderMarkdown } from '#app/ui/text/markdown.ts';
 import { wrapSpans } from '#app/ui/text/wrap.ts';
+import { isSafeguardsCheck } from '#practice/labs/checks/safeguards/spec.ts';
 import { drawValues, type Lab, withValues } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
 
@@ -26,7 +28,9 @@ export const collapseWhitespace = (text: string): string => text.trim().replace(
 /** The output of `cka-lab check` for a solved lab, with the time replaced by 0:00. */
 export function solvedScreen({ title, task, checks, minutes }: Lab): string {
   const indent = ' '.repeat(21);
-  const results = checks.map((check) => ({ items: [], ...check, passed: true, points: check.weight, findings: [] }));
+  const results = checks
+    .filter((check) => !isSafeguardsCheck(check))
+    .map((check) => ({ items: [], ...check, passed: true, points: check.weight, findings: [] }));
   const rows = (groupByItem(task, results) ?? []).flatMap((row) => [
     ...renderItemRow(row, inEnglish({ width, theme: plainTheme })),
     ...row.results.map(
