@@ -63,6 +63,8 @@ export interface TypedRepair {
 export interface TypedUndoing {
   readonly [proof]: true;
   readonly undoing: readonly RepairStep[];
+  /** The steps only restart a program that still runs with what the user has replaced. */
+  readonly isRestart: boolean;
 }
 
 export interface Gain {
@@ -384,7 +386,9 @@ export class Verifier {
     cluster.advance(cluster.now + waits.long * 1000);
     const standing = listUserChanges(this.task, cluster.state).map(signatureOf);
     const isUndone = !changes.some((change) => standing.includes(signatureOf(change)));
-    return isUndone && !losesStorage(this.state, cluster.state) ? { [proof]: true, undoing } : undefined;
+    if (!isUndone || losesStorage(this.state, cluster.state)) return undefined;
+
+    return { [proof]: true, undoing, isRestart: changes.every(isRestart) };
   }
 
   /** Without `shell`, it types the draft in a new one. */

@@ -12,9 +12,9 @@ inject:
       echo 'serverTLSBootstrap: true' >> /var/lib/kubelet/config.yaml
       systemctl restart kubelet
 evidence:
-  # The request stays pending if the user removes the setting instead.
-  run: ssh __NODE__ sudo grep 'serverTLSBootstrap.*true' /var/lib/kubelet/config.yaml && kubectl get csr
-  pattern: kubelet-serving .* Pending$
+  # The request stays pending if the user removes the setting instead. So do the requests from before a restart.
+  run: ssh __NODE__ sudo grep 'serverTLSBootstrap.*true' /var/lib/kubelet/config.yaml && kubectl get csr --sort-by=.metadata.creationTimestamp
+  pattern: kubelet-serving .* Pending$(?![\s\S]*kubelet-serving)
 investigation: |
   # Look for a certificate request
   # A TLS error from one kubelet suggests that it has no serving certificate. Such requests are never approved

@@ -1,5 +1,6 @@
 // Diagnoses an incident or a step without a solution, by testing the user's own changes. It quotes only what the user
 // wrote, and repairs a fault only once they have touched it, so that the others stay hidden.
+import { workHostOf } from '#cluster/state.ts';
 import type { CheckResult } from '../../labs/index.ts';
 import type { Cause } from '../../why/types.ts';
 import { traceMisplacement, traceWriter } from '../blame/index.ts';
@@ -7,6 +8,7 @@ import { findOwnValue, findWriter, isTarget } from '../blame/writers.ts';
 import {
   type Difference,
   isExtra,
+  isMissing,
   isPart,
   isRestart,
   isSameSubject,
@@ -18,10 +20,11 @@ import {
 import { listUserChanges } from '../compare/index.ts';
 import { listScalars, subtract } from '../compare/values.ts';
 import { directoryOf } from '../files.ts';
+import { findOpenFault } from '../incidentHints.ts';
 import { phrase } from '../phrases.ts';
 import { typeRepair, typeUndoing } from '../repair/index.ts';
 import { listSlipCorrections, tryCorrections } from '../search/corrections.ts';
-import { listTouchedFaults, selectNeedless, type TouchedFault } from '../search/faults.ts';
+import { listTouchedFaults, matchesSolution, selectNeedless, type TouchedFault } from '../search/faults.ts';
 import { findNamesake, listMoves } from '../search/moves.ts';
 import { addReaders } from '../search/restarts.ts';
 import { findLesson } from '../text/lessons.ts';
@@ -37,6 +40,7 @@ import {
   failsNow,
   judgeEdit,
 } from '../text/verdicts.ts';
+import { applyEdits } from '../trial.ts';
 import type { Phrase, Work, WorkStep } from '../types.ts';
 import { type Necessary, type ProvenRepair, type TypedRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import { findFailureChain } from '../why/failure.ts';
@@ -175,7 +179,8 @@ function explainTouchedFault(
   }
 
   const origin = traceWriter(work, change);
-  if (!origin?.step || isSideEffect(change, origin.step)) return undefined;
+  const isReplaced = !isMissing(change) && proof.edits.some((edit) => isPart(edit) && isOwnValue(change, edit));
+  if (!origin?.step || isSideEffect(change, origin.step) || isReplaced) return undefined;
 
   const rest = proof.edits.every(isRestart) ? [describeVerdict(judgeEdit(verifier, first, first.edit, false))] : [];
   return {
@@ -186,6 +191,27 @@ function explainTouchedFault(
     where: namePlace(verifier, first.edit, sectionOf(first.edit), true),
     what: [describePartialRepair(verifier, first, change, origin), ...rest],
     typeRepair: type,
+  };
+}
+
+/** Another fault or guess can keep every check from showing that only a restart is left. The fault's evidence shows it. */
+function explainMissingRestart(verifier: Verifier, work: Work, { fault, edits }: TouchedFault): Statement | undefined {
+  const { task, state } = verifier;
+  const [restart] = edits;
+  if (!task.lab.incident || !restart || !edits.every(isRestart)) return undefined;
+
+  const plan = { ...task.lab.incident, faults: [fault] };
+  const isOpenAfter = (applied: readonly Difference[]): boolean =>
+    findOpenFault(applyEdits(state, applied).cluster, plan, workHostOf(state).name) !== undefined;
+  if (!isOpenAfter([]) || isOpenAfter(edits)) return undefined;
+
+  return {
+    kind: 'unfinished',
+    key: signatureOf(restart),
+    subjects: [restart.subject],
+    where: namePlace(verifier, restart, [], true),
+    what: [phrase('verdict.none', { state: describeState(verifier, restart) })],
+    typeRepair: () => typeUndoing(verifier, work, edits),
   };
 }
 
@@ -239,7 +265,8 @@ export function explainOwnChanges(
     ]);
   const completeRepair = (): Statement | undefined => {
     for (const fault of verifier.mayContinue() ? listTouchedFaults(verifier.task, verifier.state, changes) : []) {
-      const statement = explainTouchedFault(verifier, work, fault, changes);
+      const statement =
+        explainTouchedFault(verifier, work, fault, changes) ?? explainMissingRestart(verifier, work, fault);
       if (statement) return statement;
     }
     return undefined;
@@ -260,7 +287,7 @@ export function explainOwnChanges(
   const { task, state } = verifier;
   const { cause, isFromSurvey } = findFailureChain(state, task.lab, results) ?? {};
   const change = cause && changes.find((each) => endsAt(cause, each));
-  if (!change) return undefined;
+  if (!change || matchesSolution(task, state, change)) return undefined;
 
   // The command that has written this value may also have repaired the fault, so undoing all of it has not helped.
   const undone = undo([[change]]);

@@ -18,7 +18,8 @@ const maxPartialRepairs = 3;
 /** The only way from a proof to displayed steps. */
 export function listRepairSteps(repair: TypedRepair | TypedUndoing | ProvenRetry | undefined): RepairStep[] {
   if (!repair || 'step' in repair) return repair ? [repair.step] : [];
-  if ('undoing' in repair) return [...repair.undoing, { text: phrase('repair.onlyUndoes') }];
+  if ('undoing' in repair)
+    return [...repair.undoing, ...(repair.isRestart ? [] : [{ text: phrase('repair.onlyUndoes') }])];
 
   const { steps, remaining } = repair;
   return [...steps, ...(remaining > 0 ? [{ text: phrase('repair.remaining', { count: remaining }) }] : [])];

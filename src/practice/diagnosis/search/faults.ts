@@ -3,12 +3,13 @@ import type { ClusterState } from '#cluster/index.ts';
 import type { PlannedFault } from '../../labs/index.ts';
 import { type Difference, isModule, isRestart, isSameSubject, pathOf, signatureOf } from '../compare/difference.ts';
 import { listStateDifferences } from '../compare/index.ts';
-import { baseNameOf } from '../files.ts';
+import { baseNameOf, findHost } from '../files.ts';
 import { recordReference, type ScriptRun, splitScript } from '../scripts.ts';
 import type { DiagnosedTask } from '../types.ts';
 import { splitWords } from '../words.ts';
 
 export interface TouchedFault {
+  fault: PlannedFault;
   /** The user's change of a place that the fault has changed. */
   change: Difference;
   /** What the fault's own repair would still change. */
@@ -56,15 +57,26 @@ export function listTouchedFaults(
   return faults.flatMap((fault) => {
     const [broken, repaired] = findStatesAround(script, fault) ?? [];
     if (!broken || !repaired) return [];
-    const repairs = listStateDifferences(task, broken, repaired);
+    // The restarts of earlier repairs are differences too.
+    const isOwnRestart = ({ host, subject }: Difference): boolean =>
+      findHost(broken, host)?.units[subject]?.since !== findHost(repaired, host)?.units[subject]?.since;
+    const repairs = listStateDifferences(task, broken, repaired).filter(
+      (each) => !isRestart(each) || isOwnRestart(each),
+    );
     const touching = changes.filter((each) => repairs.some((repair) => !isRestart(repair) && touches(each, repair)));
     // A kernel module brings its own parameters.
     const change = touching.find(isModule) ?? touching[0];
     const edits = listStateDifferences(task, state, repaired).filter((edit) =>
       repairs.some((repair) => isSameField(edit, repair)),
     );
-    return change && edits.length > 0 ? { change, edits, script } : [];
+    return change && edits.length > 0 ? { fault, change, edits, script } : [];
   });
+}
+
+/** Whether the solution leaves the user's value in this place too. */
+export function matchesSolution(task: DiagnosedTask, state: ClusterState, change: Difference): boolean {
+  const solved = task.lab.incident && recordReference(task, task.lab.solution).state;
+  return solved !== undefined && !listStateDifferences(task, state, solved).some((each) => isSameField(each, change));
 }
 
 /**

@@ -1,8 +1,11 @@
 // A user who guesses in an incident, and then follows only the hints.
+
 import { expect } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import { copyClusterState } from '#cluster/copy.ts';
+import { Cluster } from '#cluster/index.ts';
 import { findStandingChanges } from '#practice/diagnosis/explain/standingChanges.ts';
+import { listOpenFaults } from '#practice/diagnosis/incidentHints.ts';
 import { diagnose } from '#practice/diagnosis/index.ts';
 import { formatPhrases } from '#practice/diagnosis/phrases.ts';
 import { recordLines, scriptInterval, splitScript } from '#practice/diagnosis/scripts.ts';
@@ -39,6 +42,10 @@ export class Guesser {
 
     this.hints = listHints(lab, start, diagnoseWork, undefined, () => findStandingChanges(task, work));
     return this.hints.map(formatWholeHint).join('\n---\n');
+  }
+
+  listOpenFaults(): string[] {
+    return listOpenFaults(new Cluster(this.work.state, false), this.lab.incident, 'base').map(({ id }) => id);
   }
 
   /** Returns the last resort, without the searches that come before it. */

@@ -4,7 +4,14 @@ import { readIncidentCatalog } from '#app/content/labs.ts';
 import { drawIncident } from '#practice/labs/incidents/draw.ts';
 import { repairedSteps } from '#practice/session/hints/sources/hiddenFault.ts';
 import { expectMasked } from '../../../masks.ts';
-import { createIncident, createIncidentWith, drawValuesOf, getFault } from '../../labs/incidents/proof.ts';
+import {
+  brokenState,
+  createIncident,
+  createIncidentWith,
+  drawValuesOf,
+  getFault,
+  gradeAfter,
+} from '../../labs/incidents/proof.ts';
 import { Guesser } from './guesser.ts';
 
 const maxRounds = 5;
@@ -75,6 +82,49 @@ it('undoes a change on a host, and restarts its reader', nightly, () => {
     `ssh node01 "sudo sed -i '${change}' /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet"`;
   const script = `REPAIR\n${edit('s/ca.crt/ca.pem/')}\n${edit('s/containerd.sock/crio.sock/;s/^cgroupDriver: .*/cgroupDriver: none/')}`;
   expectMasked(followToTheEnd(guess('cronjob-suspended', script))).toMatchSnapshot();
+});
+
+describe('a right step that shows no gain yet', () => {
+  const readHints = (level: 2 | 3, seed: number, script: string): string =>
+    new Guesser(createIncident({ level, seed }), script).readHints();
+  const correctResolver =
+    'ssh node02 sudo sed -i s,/run/resolvconf/,/run/systemd/resolve/, /var/lib/kubelet/config.yaml';
+
+  it('is not traced as a mistake while its Pod backs off', () => {
+    const script =
+      'sleep 60\nkubectl get cm kube-flannel-cfg -n kube-flannel -o yaml | sed s/10.42.0.0/10.244.0.0/ | kubectl replace -f -';
+    expectMasked(readHints(2, 208357, script)).toMatchSnapshot();
+  });
+
+  it('gets its restart, although a guess masks the gain', () => {
+    const script = `kubectl -n kube-system get cm coredns -o yaml | sed s/cluster.local/cluster.lan/ | kubectl replace -f -
+kubectl -n kube-system rollout restart deploy coredns\n${correctResolver}`;
+    expectMasked(readHints(3, 570610, script)).toMatchSnapshot();
+  });
+
+  it('is the partial repair, and not the whole repair of another fault', () => {
+    const script = `kubectl set selector service metrics-server -n kube-system k8s-app=metrics-server\n${correctResolver}`;
+    expectMasked(readHints(3, 570610, script)).toMatchSnapshot();
+  });
+});
+
+it('does not call a guess that the repair removes a part of the repair', () => {
+  const script = `kubectl -n gallery patch deploy photos -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"}}}}}'`;
+  expectMasked(new Guesser(createIncident({ level: 2, seed: 401732 }), script).readHints()).toMatchSnapshot();
+});
+
+it("does not ask for the approval of a kubelet's outdated request", () => {
+  const script = `ssh __NODE__ sudo systemctl restart kubelet; sleep 10
+kubectl certificate approve $(kubectl get csr --sort-by=.metadata.creationTimestamp -o name | tail -1)`;
+  expect(guess('kubelet-serving-certificate', script).listOpenFaults()).toEqual([]);
+});
+
+it('fails the health of nodes that stay Ready only because nothing can reach the API server', () => {
+  const lab = createIncidentWith('cronjob-suspended');
+  const script = `ssh controlplane sudo sed -i s/--secure-port=6443/--secure-port=8443/ /etc/kubernetes/manifests/kube-apiserver.yaml`;
+  expect(
+    gradeAfter(lab, brokenState(lab), script).findings.filter((each) => each.startsWith('nodes')),
+  ).toMatchSnapshot();
 });
 
 describe('the list of changes', () => {

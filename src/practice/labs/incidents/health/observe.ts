@@ -87,6 +87,14 @@ export const checkWorkloads = (world: LabCluster, { namespace, workloads }: Heal
     }),
   );
 
+/** A node stays Ready without its kubelet while the controller manager cannot mark it. */
+function checkHeartbeat({ client, now }: LabCluster, node: string): Finding[] {
+  const lease = client.find('leases.coordination.k8s.io', node, 'kube-node-lease');
+  const { renewTime = '', leaseDurationSeconds = 0 } = lease?.spec ?? {};
+  const isExpired = Date.parse(renewTime) + leaseDurationSeconds * 1000 < now;
+  return isExpired ? [{ expected: `node ${node} is healthy`, found: 'its kubelet has stopped reporting' }] : [];
+}
+
 export const checkNodes = (world: LabCluster): readonly Finding[] =>
   withApi(() =>
     world.hosts.flatMap(({ name }) => {
@@ -94,7 +102,7 @@ export const checkNodes = (world: LabCluster): readonly Finding[] =>
       const problems = conditions
         .filter(({ type, status }) => (status === 'True') !== (type === 'Ready'))
         .map(({ type }) => type);
-      if (conditions.length > 0 && problems.length === 0) return [];
+      if (conditions.length > 0 && problems.length === 0) return checkHeartbeat(world, name);
       const problem = problems.includes('Ready') ? 'it is NotReady' : `it has the condition ${problems[0]}`;
       const found = conditions.length > 0 ? problem : 'it is not registered';
       return [{ expected: `node ${name} is healthy`, found }];
