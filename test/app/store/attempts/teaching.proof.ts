@@ -87,7 +87,7 @@ it.each(Object.entries(routes))('teaches a value that the task only describes, i
         'The binding mode decides when a volume is provisioned.',
         '[Docs > StorageClasses: volumeBindingMode]',
       ].join('\n\n'),
-      [differs, 'Use `WaitForFirstConsumer`.'].join('\n\n'),
+      'Use `WaitForFirstConsumer`.',
       'the repair',
     ],
   });
