@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { listProofs } from '#app/proofs/lab.ts';
+import { createSafeguardsCheck } from '#practice/labs/checks/safeguards/spec.ts';
 import { scoreFindings } from '#practice/labs/grade.ts';
 import type { CheckResult } from '#practice/labs/index.ts';
 import { loadOwnLab } from '#practice/labs/index.ts';
@@ -12,6 +13,7 @@ import { toSingleFileLab } from '#practice/labs/labFiles.ts';
 import { attributeResult, describeLoss } from '#practice/progress/study/losses.ts';
 import type { PracticeResult } from '#practice/progress/study/results.ts';
 import { listOwnHints } from '#practice/session/hints/sources/task.ts';
+import { isHintOutdated } from '#practice/session/ticks/outdated.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { createProofRuns } from './learner.ts';
 
@@ -108,6 +110,25 @@ it('gives a waiting item no points, and does not mark its skill', () => {
 
   expect(score.points).toBe(34);
   expect(lab.skills?.map((skill) => attributeResult(result, skill)?.score)).toEqual([0.34, undefined, 1]);
+});
+
+it('marks no skill for safeguards that hold', () => {
+  const { lab } = load(chain);
+  const guarded = { ...lab, checks: [...lab.checks, createSafeguardsCheck(undefined)] };
+  expect(describeLostSkills(guarded, scoreFindings(guarded, fail('c3')))).toEqual({ lostSkills: ['jobs'] });
+});
+
+it('outdates the repair of a safeguard once it holds again', () => {
+  const { lab } = load(chain);
+  const check = createSafeguardsCheck(undefined);
+  const grade = (failed: string) => ({
+    score: scoreFindings({ ...lab, checks: [...lab.checks, check] }, fail(failed)),
+    changes: undefined,
+  });
+  const shown = { hint: { text: '', checks: [check.id] }, diagnosis: undefined, keepsSecret: false };
+  const harmed = grade(`c3 ${check.id}`);
+
+  expect([harmed, grade('c3')].map((latest) => isHintOutdated(shown, harmed, latest))).toEqual([false, true]);
 });
 
 it.each([

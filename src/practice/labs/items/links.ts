@@ -91,7 +91,7 @@ export function describeLostSkills(
   if (passed || !skills || !hasItems(checks)) return {};
 
   const listSkillsWithout = (isCleared: (result: CheckResult) => boolean): string[] => {
-    const others = checks.filter(({ id }) => !results.some((result) => result.id === id && isCleared(result)));
+    const others = checks.filter(({ id }) => results.some((result) => result.id === id && !isCleared(result)));
     return skills.filter((skill) => others.some((check) => skillsOfCheck(lab, check).includes(skill)));
   };
   const lostSkills = listSkillsWithout((result) => !isCrossed(result));

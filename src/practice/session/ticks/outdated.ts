@@ -81,7 +81,8 @@ export function isHintOutdated(
   latest: GradedWork,
 ): boolean {
   const failed = shown.score.results.filter((result) => !holds(result));
-  const isFixed = (result: CheckResult): boolean => holds(findResult(latest, result));
+  // The check of the safeguards has no result while it holds.
+  const isFixed = ({ id }: CheckResult): boolean => latest.score.results.every((each) => each.id !== id || holds(each));
   const commands = hint.repair?.filter(({ command }) => command) ?? [];
   if (commands.length > 1) return listLeadingFailures(shown).some(isFixed);
 
