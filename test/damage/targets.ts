@@ -311,7 +311,7 @@ const tools: Target[] = [
     `kubectl --kubeconfig ${adminConf} get nodes`,
     adminConf,
     { ...lenientYaml, rejects: ['tab', 'empty'] },
-    { error: /error: |refused|^Unable to connect/m },
+    { error: /error: |refused|^Unable to connect|^Error in configuration/m },
   ),
   tool(etcdHealth, `${pki}/etcd/healthcheck-client.crt`, pem),
   tool(etcdHealth, `${pki}/etcd/healthcheck-client.key`, pem),
