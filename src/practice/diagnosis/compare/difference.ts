@@ -12,6 +12,8 @@ export interface Place {
   host?: string | undefined;
   /** The reference's object or file, if the user chose another name. */
   counterpart?: string | undefined;
+  /** The difference from the reference, if this edit writes a value of the user's instead of the reference's. */
+  adaptedFrom?: Difference;
 }
 
 interface Change<Type, Value> {

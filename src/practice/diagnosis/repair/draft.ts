@@ -33,6 +33,7 @@ import type { DiagnosedTask, Work } from '../types.ts';
 import { type Draft, waitFor } from '../typing.ts';
 import { waits } from '../verifier.ts';
 import { createWhyContext } from '../why/context.ts';
+import { omitDefaults } from './defaults.ts';
 import { changeHost, openEditor, quotePath, runOnHost } from './hostSteps.ts';
 import { editObject, recreateObject, restartPods, sendManifest } from './objectSteps.ts';
 import { editManifest, findOwnManifest } from './ownManifest.ts';
@@ -211,6 +212,10 @@ export class RepairDraft {
 
     const own = first.host ? changeHost(work.state, first, edits) : this.changeObject(first, edits.filter(isPart));
     if (own.length > 0) return own;
+
+    // The solution's commands would write its values instead of the user's.
+    if (first.type === 'object' && first.reference && first.adaptedFrom)
+      return sendManifest(omitDefaults(work.state, first.reference, {}), 'apply');
 
     // An editor would show every line of a long file as a diff.
     if (first.type === 'file' && writers.length > 0 && (first.mine?.text.length ?? 0) > maxComparedLength)

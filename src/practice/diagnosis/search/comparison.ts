@@ -101,7 +101,8 @@ export function compareWith(
   reference: ScriptRun,
 ): Comparison {
   const pending = listPending(task, reference);
-  const isPending = (difference: Difference): boolean => isRestart(difference) || pending.has(signatureOf(difference));
+  const isPending = (difference: Difference): boolean =>
+    isRestart(difference) || pending.has(signatureOf(difference.adaptedFrom ?? difference));
   const ranked = listOwnDifferences(task, state, reference).map((difference) => {
     const isNamedFile =
       difference.host !== undefined && !isPending(difference) && hasValue(task.lab.task, difference.subject);

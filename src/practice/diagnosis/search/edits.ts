@@ -1,19 +1,12 @@
 // Proposes the fewest differences from a correct script that make the failed checks pass.
 import { deepEqual, isObject } from '#lib/json.ts';
-import {
-  type Difference,
-  isExtra,
-  isMissing,
-  isSameSection,
-  isSameSubject,
-  keyOf,
-  pathOf,
-} from '../compare/difference.ts';
+import { type Difference, isExtra, isMissing, isSameSection, isSameSubject, pathOf } from '../compare/difference.ts';
 import { readDocument } from '../compare/index.ts';
 import { objectsOf } from '../compare/objects.ts';
 import { applyValues, listPaths, subtract, valueAt } from '../compare/values.ts';
 import { isSameChange, type ProvenRepair, tryWithinBudget, type Verifier } from '../verifier.ts';
 import type { Comparison } from './comparison.ts';
+import { proposeOwnValues } from './ownValues.ts';
 import { listPodRenewals, listRescales, listStaleReaders } from './restarts.ts';
 
 /** Returns a small subset that passes together with `given`, and prefers early items. All items together must pass. */
@@ -116,28 +109,22 @@ function proposeReferences({ task, state }: Verifier, edits: readonly Difference
   return references.length > 0 ? [...references, ...subtract(edits, [renaming])] : undefined;
 }
 
-/** If a repair gives one value to a field that the user has set and to an untouched one, the user's may do for both. */
-function proposeOwnValues({ isPending }: Comparison, edits: readonly Difference[]): Difference[] | undefined {
-  const fields = edits.filter((each) => each.type === 'field');
-  const own = fields.filter((each) => !isPending(each) && !isMissing(each) && !isExtra(each));
-  const twins = fields.filter(isPending).flatMap((edit) => {
-    const twin = own.find((each) => keyOf(each) === keyOf(edit) && each.reference === edit.reference);
-    return twin ? [[edit, twin] as const] : [];
-  });
-  const copies = twins.map(([edit, twin]) => ({ ...edit, reference: twin.mine }));
-  return copies.length > 0 ? [...copies, ...subtract(edits, twins.flat())] : undefined;
-}
-
 export function searchEdits(verifier: Verifier, comparison: Comparison): ProvenRepair | undefined {
   const candidates = listCandidates(verifier, comparison);
   const found =
     reduceCandidates(verifier.hurried, candidates.slice(0, 3)) ?? reduceCandidates(verifier, candidates.slice(2));
-  const gentler =
-    found &&
-    (proposeReferences(verifier, found.edits) ??
-      proposeOwnValues(comparison, found.edits) ??
-      proposeAddition(verifier, found.edits));
-  return (gentler && tryWithinBudget(() => verifier.prove(gentler))) ?? found;
+  if (!found) return undefined;
+
+  const gentler = [
+    proposeReferences(verifier, found.edits),
+    ...proposeOwnValues(verifier, comparison, found.edits),
+    proposeAddition(verifier, found.edits),
+  ];
+  for (const edits of gentler) {
+    const proof = edits && tryWithinBudget(() => verifier.prove(edits));
+    if (proof) return proof;
+  }
+  return found;
 }
 
 /** A quantity can pass with the wrong type, such as 1 percent for 1 Pod, so the two are changed together. */

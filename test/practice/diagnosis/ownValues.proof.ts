@@ -1,0 +1,23 @@
+// Where a task only requires that two places agree, the user's value is no mistake, and the repair uses it.
+import { expect, it } from 'vitest';
+import { splitScript } from '#practice/diagnosis/scripts.ts';
+import { getTask } from '../../tasks/catalog.ts';
+import { formatDiagnosis, ScriptedTask } from './scripts.ts';
+
+const lab = getTask('sn-selectorless-endpointslice').load(0);
+const task = new ScriptedTask({ ...lab, wrong: {} });
+const [service = '', slice = ''] = splitScript(lab.solution).filter((line) => line.startsWith('kubectl apply'));
+
+const namePort = (line: string, name: string): string => line.replace('name: https', `name: ${name}`);
+const omitPortName = (line: string): string => line.replace(/name: https\s+/, '');
+
+it.each([
+  ['only a Service, with its own port name', [namePort(service, 'web')]],
+  ['only a Service, without a port name', [omitPortName(service)]],
+  ['only an EndpointSlice, without a port name', [omitPortName(slice)]],
+  ['two different port names', [namePort(service, 'web'), namePort(slice, 'other')]],
+  ['a wrong port beside its own name', [namePort(service, 'web').replace(/ port: \d+/, ' port: 81')]],
+  ['a rejected EndpointSlice', [namePort(service, 'web'), namePort(slice, 'web').replace('addressType', 'adressType')]],
+])('diagnoses %s', (_, lines) => {
+  expect(formatDiagnosis(task.diagnoseScript(lines.join('\n')).diagnosis)).toMatchSnapshot();
+});
