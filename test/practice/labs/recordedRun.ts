@@ -16,6 +16,7 @@ import { RecordedAttempt } from '#practice/session/review/grading.ts';
 import { type AttemptReview, AttemptReviews } from '#practice/session/review/index.ts';
 import { loadStateBefore } from '#practice/session/review/retry.ts';
 import { startRecording } from '#practice/session/review/start.ts';
+import { EndlessWait } from '#practice/terminal/scripts/driver.ts';
 import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
 import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
 import { initialClusterState } from './learner.ts';
@@ -72,7 +73,8 @@ function reviewWithoutDiagnosis(reviews: AttemptReviews, id: number): AttemptRev
 /** The grade of the starting state, which the scripts of a lab share, by lab and checks. */
 const initialGrades = new Map<string, ReturnType<DiskAttemptStore['readGrades']>>();
 
-export function runRecorded(lab: Lab, { cluster, before }: ProofStart, script: string): RecordedRun {
+/** With `mayHang`, a command that never returns ends the script, as it does in the proof of a `wrong/` script. */
+export function runRecorded(lab: Lab, { cluster, before }: ProofStart, script: string, mayHang = false): RecordedRun {
   const { state } = cluster;
   const home = mkdtempSync(join(tmpdir(), 'recorded-'));
   onTestFinished(() => rmSync(home, { recursive: true, force: true }));
@@ -98,7 +100,12 @@ export function runRecorded(lab: Lab, { cluster, before }: ProofStart, script: s
         },
       }),
     );
-    runInSimulatedTime(program, cluster);
+    try {
+      runInSimulatedTime(program, cluster);
+    } catch (error) {
+      if (mayHang && error instanceof EndlessWait) break;
+      throw error;
+    }
   }
   attempts.close(state);
   const review = (checks: Lab['checks']): AttemptReview => {

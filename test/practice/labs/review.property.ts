@@ -20,7 +20,7 @@ export const review: Property = {
     solved.expectNoSlips();
     solved.expectRetries();
     const run = runs.fork();
-    const mistaken = runRecorded(lab, run, pick(Object.values(lab.wrong), seed >> 4));
+    const mistaken = runRecorded(lab, run, pick(Object.values(lab.wrong), seed >> 4), true);
     // A review grades every change, so it gets a slow check only if no other one fails.
     const quick = run.listFailures(quickChecksOf(lab.checks));
     mistaken.expectExplained(quick.length > 0 ? quick : run.listFailures().slice(0, 1));
