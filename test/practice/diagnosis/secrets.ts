@@ -47,7 +47,8 @@ function readUntouchedCheck(task: DiagnosedTask): string[] {
   return listShownResults({ results, ...(concealed && { concealed }) }, loadTranslations('en')).flatMap(
     ({ title, findings, why = '' }) => [
       hasOwnTitles ? title : '',
-      ...findings.flatMap(({ expected, found }) => [expected, found]),
+      // The base host is where a request starts, and says nothing about a field named `host`.
+      ...findings.flatMap(({ expected, found }) => [expected.replace(/^the base host /, ''), found]),
       why,
     ],
   );
