@@ -184,3 +184,9 @@ kubectl get storageclass $class -o yaml | sed "s/^  name: .*/&\\n  allowVolumeEx
     /….*unknown field "metadata.allowVolumeExpansion"$/,
   );
 });
+
+it('names a missing -n for a namespace that does not exist', () => {
+  const lab = generate('gen-packaging-3-289151');
+  const script = lab.solution.replace(' -n glacier', '');
+  expectMasked(describeDiagnosis(new ScriptedTask({ ...lab, wrong: {} }), script)).toMatchSnapshot();
+});

@@ -31,10 +31,15 @@ const maxSuspects = 3;
 /** In seconds. The user may have waited for a Pod between two commands. */
 const maxPause = 20;
 
+const listNamespaceArguments = ({ argv }: ProgramRun): string[] =>
+  isClientName(argv[0] ?? '') ? argv.filter((_, i) => /^(-n|--namespace)$/.test(argv[i - 1] ?? '')) : [];
+
 /** Returns the namespaces that the task states, its own first. */
-export function listWantedNamespaces({ task: { lab }, work }: BlameContext): string[] {
+export function listWantedNamespaces({ task: { lab }, work, comparison }: BlameContext): string[] {
   const existing = listStoredObjects(work.state, 'Namespace').map(({ metadata }) => metadata.name);
-  const names = new Set([lab.namespace ?? 'default', ...existing]);
+  // `helm template` and a client-side dry run also work for a namespace that does not exist.
+  const programs = comparison.reference.steps.flatMap(({ effects }) => effects?.programs ?? []);
+  const names = new Set([lab.namespace ?? 'default', ...existing, ...programs.flatMap(listNamespaceArguments)]);
   return [...names].filter((name) => name !== 'default' && statesValue(lab, name));
 }
 
