@@ -73,6 +73,7 @@ it.each([
   ['does not blame -n for a draft that names its namespaces', 'sn-netpol-choose-file', 'service-port.sh'],
   ['replaces a wrong draft instead of editing it', 'sn-netpol-choose-file', 'either.sh'],
   ['embeds a certificate with a command', 'gen-rbac/kubeconfig', 'broken-portable.sh'],
+  ['keeps the kind of a role that the repair creates', 'ca-rbac-revoke-secrets', 'view.sh'],
   ['creates the data of a Secret with a command', 'wl-image-pull-secret', 'generic.sh'],
 ])('%s', (_, id, name) => {
   const task = getTask(id);

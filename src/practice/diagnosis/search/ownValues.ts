@@ -1,4 +1,5 @@
 // Adapts a repair to the values that the user has chosen, where the task only requires that two places agree.
+import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { deepEqual, isObject, type Json } from '#lib/json.ts';
 import { type Difference, type FieldDifference, isSameSubject, keyOf } from '../compare/difference.ts';
 import { subtract } from '../compare/values.ts';
@@ -15,14 +16,22 @@ function replaceValue(value: Json, key: string, own: FieldDifference): Json {
   return Object.fromEntries(entries.filter(([, inner]) => inner !== undefined));
 }
 
+/** The object keeps its kind, name and namespace, even if `own` is a field with one of these keys. */
+const adaptObject = ({ apiVersion, kind, metadata, ...fields }: KubeObject, own: FieldDifference): KubeObject => ({
+  apiVersion,
+  kind,
+  metadata: { ...metadata, labels: replaceValue(metadata.labels, 'labels', own) },
+  ...replaceValue(fields, '', own),
+});
+
 /** Returns the same edit if it does not write the solution's value of `own`, or if it would no longer change anything. */
 function adaptEdit(edit: Difference, own: FieldDifference): Difference {
   if (edit.type !== 'field' && edit.type !== 'object') return edit;
 
-  const reference = replaceValue(edit.reference, keyOf(edit), own);
-  // An object can have the same name as a port.
-  if (edit.type === 'object' && edit.reference) reference.metadata.name = edit.reference.metadata.name;
-
+  const reference =
+    edit.type === 'object'
+      ? edit.reference && adaptObject(edit.reference, own)
+      : replaceValue(edit.reference, keyOf(edit), own);
   const isUseless = deepEqual(reference, edit.reference) || deepEqual(reference, edit.mine);
   return isUseless ? edit : { ...edit, reference, adaptedFrom: edit.adaptedFrom ?? edit };
 }
