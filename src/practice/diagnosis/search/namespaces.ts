@@ -9,11 +9,12 @@ import { statesValue } from '../../labs/stated.ts';
 import { isClientName, locateClientArguments, setNamespace } from '../../why/input/retries.ts';
 import { hasError, isAttempt, listWrites } from '../blame/attempts.ts';
 import type { BlameContext } from '../blame/index.ts';
-import { toPlace } from '../blame/writers.ts';
+import { findWriter, toPlace } from '../blame/writers.ts';
 import type { Difference } from '../compare/difference.ts';
 import { objectsOf, parseObjectId } from '../compare/objects.ts';
-import { findFile } from '../files.ts';
+import { findFile, isAnswerFile } from '../files.ts';
 import { selectEffectiveLines } from '../lines.ts';
+import { quotePath } from '../repair/hostSteps.ts';
 import type { RepeatedLine } from '../scripts.ts';
 import type { WorkStep } from '../types.ts';
 import { prepares } from './preparation.ts';
@@ -43,10 +44,13 @@ export function listWantedNamespaces({ task: { lab }, work, comparison }: BlameC
   return [...names].filter((name) => name !== 'default' && statesValue(lab, name));
 }
 
+/** In `kubectl config`, a namespace is a value to store. The others are about Helm charts, and ignore it. */
+const unscopedVerbs = ['config', 'repo', 'search', 'show', 'pull'];
+
 function lacksNamespace(words: readonly string[]): boolean {
   const args = words.slice(...locateClientArguments(words));
-  // In `kubectl config`, a namespace is a value to store.
-  if (!words.some(isClientName) || args.find((word) => !word.startsWith('-')) === 'config') return false;
+  const verb = args.find((word) => !word.startsWith('-')) ?? '';
+  if (!words.some(isClientName) || unscopedVerbs.includes(verb)) return false;
   return !args.some((word) => /^(-n|-A$|--namespace|--all-namespaces)/.test(word));
 }
 
@@ -84,6 +88,27 @@ function aimsAt({ work, comparison }: BlameContext, { effects }: WorkStep, wante
   return kubectl.length === 0 || kubectl.some(({ targets }) => targets.length === 0 || targets.some(isThere));
 }
 
+const ranInOwnShell = ({ effects }: WorkStep): boolean =>
+  effects?.programs.some(({ host }) => host === undefined) ?? false;
+
+/** The Helm repositories of the user's own shell are not in the cluster's state, so a repetition adds them again. */
+const listAddedRepositories = ({ work }: BlameContext, step: WorkStep): WorkStep[] =>
+  work.steps
+    .slice(0, work.steps.indexOf(step))
+    .filter((each) => ranInOwnShell(each) && !each.hasFailed)
+    .filter(({ effects }) => effects?.programs.some(({ argv }) => argv.slice(0, 3).join(' ') === 'helm repo add'));
+
+/** The user's own shell records no redirections, so this returns the answer file that has changed with the step. */
+const findSavedAnswer = ({ task, work, comparison }: BlameContext, step: WorkStep): Difference | undefined =>
+  ranInOwnShell(step) && step.effects?.filesWritten.length === 0
+    ? comparison.differences.find((each) => isAnswerFile(task, each) && findWriter(work, each) === step)
+    : undefined;
+
+function toRepeatedLine(context: BlameContext, step: WorkStep): RepeatedLine {
+  const answer = findSavedAnswer(context, step);
+  return answer ? { ...step, line: `${step.line} > ${quotePath(context.work.state, answer)}` } : step;
+}
+
 /** A manifest or the current context can also have supplied the namespace, which the requests show. */
 function mayLackNamespace(context: BlameContext, step: WorkStep, wanted: string): boolean {
   const { programs = [], writes = [], filesWritten = [] } = step.effects ?? {};
@@ -92,7 +117,8 @@ function mayLackNamespace(context: BlameContext, step: WorkStep, wanted: string)
   const isMeant = ({ namespace }: ObjectTarget): boolean =>
     !namespace || (namespace !== 'default' && statesValue(context.task.lab, namespace));
   const isInPlace = writes.length > 0 && writes.every(isMeant);
-  return hasResult && programs.some(isUnscopedRun) && !isInPlace && aimsAt(context, step, wanted);
+  const isUnscoped = programs.some(isUnscopedRun) && !isInPlace && aimsAt(context, step, wanted);
+  return isUnscoped && (hasResult || findSavedAnswer(context, step) !== undefined);
 }
 
 /** Returns the latest steps that may have run in another namespace, the last one first. */
@@ -130,8 +156,10 @@ function isRedone({ attempts }: BlameContext, step: WorkStep, later: readonly Wo
 function correctSteps(context: BlameContext, step: WorkStep, wanted: string): (each: WorkStep) => RepeatedLine {
   const { steps } = context.work;
   const affected = steps.slice(steps.indexOf(step)).filter((each) => mayLackNamespace(context, each, wanted));
-  return (each) =>
-    affected.includes(each) ? { line: addNamespace(each.line, wanted), shell: each.shell, namespace: wanted } : each;
+  return (each) => {
+    const { line, shell } = toRepeatedLine(context, each);
+    return affected.includes(each) ? { line: addNamespace(line, wanted), shell, namespace: wanted } : { line, shell };
+  };
 }
 
 /** Proposes the step together with the commands that use its result. */
@@ -147,13 +175,13 @@ export function proposeRepetition(
   for (const each of later)
     if (each.kind === 'command' && steps.some((earlier) => prepares(earlier, [each]))) steps.push(each);
 
-  const deletions = listDeletions(context, step, wanted);
+  const preparation = [...listAddedRepositories(context, step), ...listDeletions(context, step, wanted)];
   return {
     steps,
     state: context.work.state,
     edits: [],
-    corrected: [...deletions, ...steps.map(correctSteps(context, step, wanted))],
-    typed: [...deletions, ...steps],
+    corrected: [...preparation, ...steps.map(correctSteps(context, step, wanted))],
+    typed: [...preparation, ...steps.map((each) => toRepeatedLine(context, each))],
   };
 }
 
@@ -184,12 +212,14 @@ export function proposeReplay(context: BlameContext, step: WorkStep, wanted: str
   const commands = later.filter((each) => each === step || (each.kind === 'command' && effective.has(each.line)));
   const pauseBefore = ({ at }: WorkStep, i: number): string =>
     `sleep ${Math.min(maxPause, Math.round(Math.abs(at - (commands[i - 1]?.at ?? at)) / 1000))}`;
-  const listLines = (lineOf: (each: WorkStep) => RepeatedLine): RepeatedLine[] =>
-    commands.flatMap((each, i) => [{ line: pauseBefore(each, i) }, lineOf(each)]);
+  const listLines = (lineOf: (each: WorkStep) => RepeatedLine): RepeatedLine[] => [
+    ...listAddedRepositories(context, step),
+    ...commands.flatMap((each, i) => [{ line: pauseBefore(each, i) }, lineOf(each)]),
+  ];
   return {
     state,
     edits,
     corrected: listLines(correctSteps(context, step, wanted)),
-    typed: listLines((each) => each),
+    typed: listLines((each) => toRepeatedLine(context, each)),
   };
 }
