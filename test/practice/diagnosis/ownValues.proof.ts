@@ -1,6 +1,8 @@
 // Where a task only requires that two places agree, the user's value is no mistake, and the repair uses it.
 import { expect, it } from 'vitest';
+import { readLab } from '#app/content/labs.ts';
 import { splitScript } from '#practice/diagnosis/scripts.ts';
+import { drawValues, withValues } from '#practice/labs/index.ts';
 import { getTask } from '../../tasks/catalog.ts';
 import { formatDiagnosis, ScriptedTask } from './scripts.ts';
 
@@ -20,4 +22,16 @@ it.each([
   ['a rejected EndpointSlice', [namePort(service, 'web'), namePort(slice, 'web').replace('addressType', 'adressType')]],
 ])('diagnoses %s', (_, lines) => {
   expect(formatDiagnosis(task.diagnoseScript(lines.join('\n')).diagnosis)).toMatchSnapshot();
+});
+
+it('does not call a value misplaced that another container lacks', () => {
+  const template = readLab('wl-requests-share-node')!;
+  const values = { ...drawValues(template, 0), ns: 'bindery', app: 'folio', replicas: 3 };
+  const script = `kubectl -n bindery scale deploy folio --replicas=0
+kubectl -n bindery set resources deploy folio -c press --requests=cpu=420m,memory=920Mi
+kubectl -n bindery scale deploy folio --replicas=3
+sleep 60`;
+
+  const { diagnosis } = new ScriptedTask(withValues(template, values)).diagnoseScript(script);
+  expect(formatDiagnosis(diagnosis)).toMatchSnapshot();
 });

@@ -134,6 +134,9 @@ function traceMisplaced(
   edit: Difference,
   hasFreeName: boolean,
 ): Origin | undefined {
+  // This edit copies a value of the user's, which is also right where it is.
+  if (isPart(edit) && edit.adaptedFrom) return undefined;
+
   const { differences, isPending } = comparison;
   // Within one object, one of the two fields can have a default.
   const isMoved = (own: Difference): boolean =>
