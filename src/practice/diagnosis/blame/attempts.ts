@@ -279,9 +279,11 @@ export class Attempts {
 
   /** Returns the unresolved commands whose request was for this place, or for a misspelling of it. */
   listAimedAt(edit: Difference, hasFreeName: boolean): WorkStep[] {
-    const { kind, name } = parseObjectId(edit.subject);
+    const { kind, name, namespace } = parseObjectId(edit.subject);
+    // With another name and in another namespace, it is rather a scratch object.
+    const isInPlace = (target: ObjectTarget): boolean => !namespace || (target.namespace ?? namespace) === namespace;
     const matches = (target: ObjectTarget): boolean =>
-      target.kind === kind && (hasFreeName || isSimilar(target.name, name));
+      target.kind === kind && ((hasFreeName && isInPlace(target)) || isSimilar(target.name, name));
     // After another change of the object, a failed command matters only if it names this field.
     const open = this.unresolved.filter((step) => !this.isSuperseded(step) || listWords(step).includes(keyOf(edit)));
     return open.filter((step) =>

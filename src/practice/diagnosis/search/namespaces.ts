@@ -12,6 +12,7 @@ import type { BlameContext } from '../blame/index.ts';
 import { findWriter, toPlace } from '../blame/writers.ts';
 import type { Difference } from '../compare/difference.ts';
 import { objectsOf, parseObjectId } from '../compare/objects.ts';
+import { listScalars } from '../compare/values.ts';
 import { findFile, isAnswerFile } from '../files.ts';
 import { selectEffectiveLines } from '../lines.ts';
 import { quotePath } from '../repair/hostSteps.ts';
@@ -77,8 +78,16 @@ const isUnscopedRun = ({ argv }: ProgramRun): boolean => isClientName(argv[0] ??
 /** Whether a step may be about an object of that namespace, and not only about a node or the user's own test Pod. */
 function aimsAt({ work, comparison }: BlameContext, { effects }: WorkStep, wanted: string): boolean {
   const written = comparison.reference.steps.flatMap((step) => step.effects?.writes ?? []);
+  // On another route than the solution's, only a reference shows it, such as that of a RoleBinding to its Role.
+  const isReferenced = (name: string | undefined): boolean =>
+    name !== undefined &&
+    [...objectsOf(work.state).values()].some(
+      (each) =>
+        each.metadata.namespace === wanted && listScalars([each.spec, each.roleRef, each.subjects]).includes(name),
+    );
   // The user may have chosen another name than the solution.
   const isThere = ({ kind, name }: ObjectTarget): boolean =>
+    isReferenced(name) ||
     written.some((each) => each.kind === kind && each.namespace === wanted) ||
     listStoredObjects(work.state, kind).some(
       ({ metadata }) => metadata.namespace === wanted && metadata.name === (name ?? metadata.name),
