@@ -107,7 +107,12 @@ export const sharedChunks = {
   /** The states in the record of an attempt. A reset saves one, and needs nothing else of `writing`. */
   states: ['src/app/store/attempts/states.ts'],
   /** Upgrades of data from another build. They import the grader and the generated tasks, which no write needs. */
-  migrations: ['src/app/store/migrations.ts', 'src/app/store/format14/', 'src/app/store/format15/'],
+  migrations: [
+    'src/app/store/migrations.ts',
+    'src/app/store/format14/',
+    'src/app/store/format15/',
+    'src/app/store/format16/',
+  ],
   /** Switching clusters, which kubectl does only to repair the lab home of an earlier release. */
   switching: ['src/app/cluster/switch.ts'],
   /** The check for another task's cluster, which kubectl needs only during an exam. */

@@ -11,6 +11,7 @@ import { upgradeLegacyProgress } from '#practice/progress/index.ts';
 import { oldestSaveFormat, type SaveOrigin } from './format.ts';
 import { listMigrationsToFormat14 } from './format14/index.ts';
 import { listMigrationsToFormat15 } from './format15/index.ts';
+import { listMigrationsToFormat16 } from './format16/index.ts';
 import type { Migration, SavedKinds } from './savedKinds.ts';
 import { keepRulesOfTask, readRecordedTask } from './savedTask.ts';
 
@@ -55,6 +56,7 @@ export const migrationSteps = (): readonly (Migration | readonly Migration[])[] 
   {},
   listMigrationsToFormat14(),
   listMigrationsToFormat15(),
+  listMigrationsToFormat16(),
 ];
 
 export const migrateSaved = <Kind extends keyof SavedKinds>(

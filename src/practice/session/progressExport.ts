@@ -8,13 +8,13 @@ import {
   type UserProgress,
   upgradeLegacyProgress,
   upgradeProgressToFormat14,
-  upgradeProgressToFormat15,
+  upgradeProgressToFormat16,
   validateProgress,
 } from '../progress/index.ts';
 import { SessionError } from './sessionStore.ts';
 
-/** Export formats 4, 13 and 14 correspond to save formats 6, 14 and 15. The others only added optional fields. */
-const exportFormatVersion = 14;
+/** Export formats 4, 13 and 15 correspond to save formats 6, 14 and 16. The others only added optional fields. */
+const exportFormatVersion = 15;
 
 const sortKeys = (value: unknown): UserProgress => JSON.parse(toCanonicalJson(value));
 
@@ -73,6 +73,6 @@ export function parseProgressExport(text: string, name: string): UserProgress {
   let progress = normalizeProgress(file.progress as Partial<UserProgress>);
   if (file.format < 4) progress = upgradeLegacyProgress(progress);
   if (file.format < 13) progress = upgradeProgressToFormat14(progress);
-  if (file.format < 14) progress = upgradeProgressToFormat15(progress);
+  if (file.format < 15) progress = upgradeProgressToFormat16(progress);
   return progress;
 }
