@@ -17,6 +17,7 @@ export class Build {
   constructor(checkout, other) {
     this.other = other;
     this.isFirst = true;
+    this.ahead = 0;
     this.root = resolve(checkout);
     if (!existsSync(join(this.root, 'dist', 'built')))
       throw new Error(`${checkout} is not built. Run "npm ci" in that directory.`);
@@ -30,7 +31,8 @@ export class Build {
 
   get env() {
     const { directory, home } = this;
-    return { ...inherited, HOME: directory, CKA_LAB_HOME: home, BENCH_USAGE: join(directory, 'usage') };
+    const bench = { BENCH_USAGE: join(directory, 'usage'), BENCH_AHEAD: String(this.ahead) };
+    return { ...inherited, HOME: directory, CKA_LAB_HOME: home, ...bench };
   }
 
   /** Returns Node's arguments for a command, given as an array or as a line without quotes. */
@@ -40,7 +42,7 @@ export class Build {
   }
 
   /** Runs any program, and returns its output and its wall-clock time in milliseconds. */
-  spawn(program, args, { input = '', ahead = 0, status: expected = 0 } = {}) {
+  spawn(program, args, { input = '', ahead = this.ahead, status: expected = 0 } = {}) {
     const env = { ...this.env, BENCH_AHEAD: String(ahead) };
     const start = performance.now();
     const { status, stdout, stderr, error } = spawnSync(program, args, {
@@ -77,6 +79,17 @@ export class Build {
 
   measure(command, options) {
     return this.compareWithNode(() => this.run(command, options));
+  }
+
+  /** Calls `measure` with a copy of the lab home, on a computer whose clock is ahead by this many milliseconds. */
+  async after(milliseconds, measure) {
+    const later = Object.assign(new Build(this.root), { ahead: milliseconds });
+    cpSync(this.home, later.home, { recursive: true, preserveTimestamps: true });
+    try {
+      return await measure(later);
+    } finally {
+      later.remove();
+    }
   }
 
   /** Timestamps are preserved, because save files are checked by them. */

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { app } from './app.mjs';
+import { busyBreak } from './breaks.mjs';
 import { Build } from './build.mjs';
 import {
   afterBreak,
@@ -55,6 +56,7 @@ const scenarios = {
   startup,
   resume,
   break: afterBreak,
+  'busy-break': busyBreak,
   app,
   shell,
   'shell-memory': shellMemory,

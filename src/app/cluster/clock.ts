@@ -4,12 +4,21 @@ import { readSavedClock } from '../store/savedClock.ts';
 
 const minute = 60_000;
 /** How long the hosts stay awake after the last command. */
-export const idleTimeout = 10 * minute;
+const idleTimeout = 10 * minute;
 /** How often a long-running client accesses the cluster to keep it awake. */
 export const keepAliveInterval = 4 * minute;
 
+/**
+ * Returns the cluster time at which the hosts go to sleep. CronJobs start on the minute, so the hosts stay awake for the
+ * first half of a minute. Otherwise, a Job that takes seconds would run for the whole break.
+ */
+export function findSleepTime(accessedAt: number): number {
+  const idleAt = accessedAt + idleTimeout;
+  return Math.max(idleAt, idleAt - (idleAt % minute) + minute / 2);
+}
+
 export class ClusterClock {
-  private note: ClockRecord = { wall: 0, now: 0 };
+  private note: ClockRecord = { wall: 0, now: 0, accessedAt: 0 };
   /** The most recent wall-clock reading. */
   private latest = 0;
   /** True if the record differs from the saved one. */
@@ -36,6 +45,7 @@ export class ClusterClock {
     this.note = {
       wall: this.latest,
       now,
+      accessedAt: now,
       ...(deadline ? { end: deadline } : {}),
       guest: guest ?? false,
       ...(id ? { id } : {}),
@@ -51,8 +61,9 @@ export class ClusterClock {
   }
 
   /** Returns the record for a cluster whose time is `now`. */
-  noteOf(now: number): ClockRecord {
-    return { ...this.note, wall: this.note.wall + now - this.note.now, now };
+  noteOf(now: number, isAccess: boolean): ClockRecord {
+    const { note } = this;
+    return { ...note, wall: note.wall + now - note.now, now, accessedAt: isAccess ? now : note.accessedAt };
   }
 
   /**
@@ -60,7 +71,7 @@ export class ClusterClock {
    * activity.
    */
   get isOld(): boolean {
-    return this.isMoved || this.latest - this.note.wall > minute;
+    return this.isMoved || this.at(this.latest) - this.note.accessedAt > minute;
   }
 
   /** Returns the current cluster time. If the wall clock is set back, cluster time continues from its last value. */
@@ -78,7 +89,7 @@ export class ClusterClock {
 
   /** The cluster time at which the hosts go to sleep without further access. Never earlier than the deadline. */
   get sleepsAt(): number {
-    return this.at(Math.max(this.note.wall + idleTimeout, this.deadlineWall));
+    return Math.max(findSleepTime(this.note.accessedAt), this.at(this.deadlineWall));
   }
 
   /** The deadline and its cluster time, once it has passed. */

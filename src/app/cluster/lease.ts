@@ -40,6 +40,8 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
   /** Why `instance` is missing. A load in the background ignores its error, which the next use then reports. */
   private acquireFailure: unknown;
   private isHeld = false;
+  /** Whether the holder has brought the cluster up to date. Only such an access postpones its sleep. */
+  private hasCaughtUp = false;
   /** Set while the lease is held without the lock, because the lab home is full or read-only. */
   private lockFailure: DiskError | undefined;
   private unchanged: UnchangedState | undefined;
@@ -176,6 +178,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
 
   private release(): void {
     this.isHeld = false;
+    this.hasCaughtUp = false;
     this.lockFailure = undefined;
     this.lock.release();
   }
@@ -192,6 +195,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
     const interval = { due: this.due(), sleepsAt: this.clock.sleepsAt };
     passInterval(this.cluster, interval, (until) => this.advance(until));
     this.unchanged?.intervals.push(interval);
+    this.hasCaughtUp = true;
   }
 
   private advance(until: number): void {
@@ -283,7 +287,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
         if (!this.isIncluded) return value;
         this.life.stamp?.(this.cluster.state, this.clock.wall());
         const packed = this.pack(this.cluster);
-        const note = this.clock.noteOf(this.cluster.now);
+        const note = this.clock.noteOf(this.cluster.now, this.hasCaughtUp);
         transaction.writeSaveFile(this.file, [JSON.stringify(note), ...packed]);
         markSaved = () => {
           this.markWritten(packed, note);
@@ -356,7 +360,7 @@ export class ClusterLease<State extends TimedState, Instance extends LeasedClust
 
   private write(packed: JsonLines): void {
     if (this.lockFailure) throw this.lockFailure;
-    const note = this.clock.noteOf(this.cluster.now);
+    const note = this.clock.noteOf(this.cluster.now, this.hasCaughtUp);
     this.file.write([JSON.stringify(note), ...packed]);
     this.markWritten(packed, note);
   }

@@ -4,7 +4,7 @@ import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { DiskAttemptStore } from '../store/attempts/store.ts';
 import type { SnapshotDeadline } from '../store/clockRecord.ts';
 import { backUpSandbox, deleteSandboxBackup, loadSandboxBackup, type SandboxBackup } from '../store/sandboxBackup.ts';
-import { idleTimeout } from './clock.ts';
+import { findSleepTime } from './clock.ts';
 import { adminKubeconfig, installKubeconfig, readKubeconfig } from './kubeconfig.ts';
 import type { ClusterLease } from './lease.ts';
 import type { ClusterReplaceOptions } from './leasedCluster.ts';
@@ -57,6 +57,6 @@ function restoreSandbox(lease: Lease, createSandbox: SandboxFactory): void {
   const sandbox = loadSandboxBackup(lease.directory) ?? { state: createSandbox(previous) };
   // The sandbox runs for the time that it would have stayed awake while unattended.
   const cluster = new Cluster(sandbox.state, false);
-  cluster.advance(Math.min(Math.max(Date.now(), cluster.now), cluster.now + idleTimeout));
+  cluster.advance(Math.min(Math.max(Date.now(), cluster.now), findSleepTime(cluster.now)));
   replaceCluster(lease, { ...sandbox, state: cluster.state });
 }

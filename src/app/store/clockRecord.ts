@@ -13,6 +13,8 @@ export interface SnapshotDeadline {
 export interface ClockRecord {
   wall: number;
   now: number;
+  /** The cluster time of the user's last access. A checkpoint moves `wall` and `now`, but not this. */
+  accessedAt: number;
   end?: SnapshotDeadline | undefined;
   /** True if the cluster belongs to a lab or an exam task and the user's sandbox is backed up. */
   guest?: boolean;

@@ -18,8 +18,8 @@ function createHome(): string {
   return home;
 }
 
-function type(home: string, line: string): string {
-  const lease = openLab(home, 'plain');
+function type(home: string, line: string, profile = 'plain'): string {
+  const lease = openLab(home, profile);
   return withLease(lease, () => runScript(lease.cluster, line).stdout);
 }
 
@@ -42,4 +42,31 @@ it('reports a cluster from a newer version, also if the background has found it 
   lease.visit();
 
   expect(() => lease.cluster).toThrow('was saved by a newer version of cka-lab');
+});
+
+it('sleeps at the same time if checkpoints and brief accesses divide the catching up', () => {
+  const home = createHome();
+  type(home, "kubectl create cronjob hello --image=busybx --schedule='* * * * *' -- date");
+  vi.advanceTimersByTime(20 * 60_000);
+
+  // Each reading of the clock costs a second, so every slice does the least work, and is followed by a checkpoint.
+  let seconds = 0;
+  const uptime = vi.spyOn(process, 'uptime').mockImplementation(() => ++seconds);
+  const lease = openLab(home, 'plain');
+  const start = Date.UTC(2031, 2, 3, 9, 0, 30);
+  for (let slices = 0; slices < 5 || lease.cluster.now < start + 100_000; slices++) lease.catchUpBriefly();
+  lease.resumeBriefly();
+  lease.suspend();
+  uptime.mockRestore();
+
+  expect(type(home, 'kubectl get jobs -o name | wc -l')).toBe('11\n');
+});
+
+it('lets a short Job finish before the cluster sleeps', () => {
+  const home = createHome();
+  vi.advanceTimersByTime(31_000);
+  type(home, "kubectl create cronjob hello --image=busybox --schedule='11 * * * *' -- date", 'standard');
+  vi.advanceTimersByTime(40 * 60_000);
+
+  expect(type(home, 'kubectl get jobs --no-headers | tr -s " " | cut -d" " -f2')).toBe('Complete\n');
 });

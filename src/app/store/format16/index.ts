@@ -5,4 +5,7 @@ import { upgradeProgressToFormat16 } from '#practice/progress/index.ts';
 import type { Migration } from '../savedKinds.ts';
 
 /** In the order in which they run. */
-export const listMigrationsToFormat16 = (): readonly Migration[] => [{ progress: upgradeProgressToFormat16 }];
+export const listMigrationsToFormat16 = (): readonly Migration[] => [
+  { progress: upgradeProgressToFormat16 },
+  { clock: (clock) => ({ ...clock, accessedAt: clock.now }) },
+];
