@@ -61,3 +61,17 @@ candidate@base:~$ k get cm a -o yaml | sed 's/x: "2"/x: "3"/' | k diff -f - | gr
 `,
   ],
 ])('%s', (_, screen) => expect(screenAfter(linesOf(screen))).toBe(screen));
+
+it
+  .skipIf(process.platform === 'win32')
+  .each([
+    'cka-lab ssh base yes',
+    `cka-lab ssh base 'trap "" INT; while true; do echo y; done'`,
+    'echo yes | cka-lab shell',
+    `cka-lab ssh base 'yes >&2' 2>&1`,
+  ])('ends `%s` when its reader does', (line) => {
+  expect(user.type(`timeout 60 bash -c "$(cat)" | head -n 1; echo \${PIPESTATUS[0]}`, line)).toMatchObject({
+    stdout: 'y\n141\n',
+    stderr: '',
+  });
+});

@@ -6,6 +6,7 @@ import { ClusterReplacedError } from '../cluster/lease.ts';
 import { nextEventTime } from '../cluster/leasedCluster.ts';
 import { BufferedOutput } from '../run/output.ts';
 import { monotonicNow } from '../system/sleep.ts';
+import { brokenPipeExitStatus } from '../system/stdio.ts';
 import type { EditorManager } from './editors.ts';
 import {
   type CommandLineContext,
@@ -37,6 +38,14 @@ export interface CommandLineDriverDeps extends TerminalWaitDeps {
  */
 const slice = { shortest: 25, longest: 750, perSave: 4 };
 
+const isReaderGone = (): boolean => brokenPipeExitStatus() !== undefined;
+
+/** Stops the command line if the reader of the real output has gone. */
+function showOutput(output: BufferedOutput, line: CommandLineContext): void {
+  output.show();
+  if (isReaderGone()) line.control.abort();
+}
+
 export class CommandLineDriver {
   private resumedAt = 0;
   private saveDuration = 0;
@@ -53,7 +62,7 @@ export class CommandLineDriver {
     const { lease } = this.deps;
     const output = new BufferedOutput(() => {
       lease.saveChanges();
-      output.show();
+      showOutput(output, line);
     });
 
     // A background job must start even if it is stopped right away, because stopping it is part of its program.
@@ -142,8 +151,8 @@ export class CommandLineDriver {
     // A program that handles Ctrl-C keeps running and can be interrupted again.
     line.control = new AbortController();
     const step = program.throw(line.isSuspended ? new ShellSuspended() : new ShellInterrupted());
-    // A script that traps SIGINT must not outlive its terminal.
-    return this.deps.isClosed() && !step.done ? program.return(undefined as Result) : step;
+    // A script that traps SIGINT must not outlive its terminal or its reader.
+    return (this.deps.isClosed() || isReaderGone()) && !step.done ? program.return(undefined as Result) : step;
   }
 
   /** Throws at once, with the lease released, if the cluster cannot be saved. */
@@ -153,7 +162,7 @@ export class CommandLineDriver {
     const savingSince = monotonicNow();
     lease.suspend();
     this.saveDuration = monotonicNow() - savingSince;
-    output.show();
+    showOutput(output, line);
     return performTerminalWait(wait, next, line, this.deps).then(async (result) => {
       await catchUp(lease, line);
       return result;

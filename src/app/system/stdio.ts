@@ -6,14 +6,14 @@ import { errorCode, tryOr } from '#lib/errors.ts';
 import { fromBytes, toBytes } from '#lib/formats/bytes.ts';
 import { sleep } from './sleep.ts';
 
-/** The exit status of a process killed by SIGPIPE, used when the reader of stdout has closed the pipe. */
+/** The exit status of a process killed by SIGPIPE, used when the reader of its output has closed the pipe. */
 const brokenPipeStatus = 128 + 13;
 
-/** Set once a write to stdout fails with a broken pipe. */
-let isStdoutBroken = false;
+/** The descriptors to which a write has failed with a broken pipe. */
+const broken = new Set<number>();
 
-/** Returns the SIGPIPE status if stdout is broken. It overrides the command's exit status. */
-export const brokenPipeExitStatus = (): number | undefined => (isStdoutBroken ? brokenPipeStatus : undefined);
+/** Returns the SIGPIPE status if stdout or stderr is broken. It overrides the command's exit status. */
+export const brokenPipeExitStatus = (): number | undefined => (broken.size > 0 ? brokenPipeStatus : undefined);
 
 function write(descriptor: number, text: string): void {
   const bytes = toBytes(text);
@@ -29,7 +29,7 @@ function write(descriptor: number, text: string): void {
     } catch (error) {
       const code = errorCode(error);
       if (code === 'EPIPE' || code === 'EOF') {
-        isStdoutBroken ||= descriptor === 1;
+        broken.add(descriptor);
         return;
       }
       if (code !== 'EAGAIN') throw error;
@@ -66,7 +66,7 @@ export function redirectStreams(streams: StreamRedirect): () => void {
 
 export function writeOut(text: string): void {
   if (redirect) redirect.out(text);
-  else if (!isStdoutBroken) write(1, text);
+  else if (!broken.has(1)) write(1, text);
 }
 
 export const writeError = (text: string): void => (redirect ? redirect.err(text) : write(2, text));

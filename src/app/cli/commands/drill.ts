@@ -7,7 +7,7 @@ import { openUserLab } from '../../run/kubectl.ts';
 import { createDiskSessionStore, openSession } from '../../session/diskSessionStore.ts';
 import { createDrillShellOpener } from '../../shell/index.ts';
 import { reachesApp } from '../../system/keyNames.ts';
-import { isStdoutTerminal, readStdinLine, writeOut } from '../../system/stdio.ts';
+import { brokenPipeExitStatus, isStdoutTerminal, readStdinLine, writeOut } from '../../system/stdio.ts';
 import type { InlineOutput } from '../../ui/inline/index.ts';
 import { DrillShell } from '../../ui/terminal/drillShell.ts';
 import { formatStillMissing, renderDrillHint, renderNearMiss, renderVerdict } from '../../ui/text/drillFeedback.ts';
@@ -24,7 +24,7 @@ const formatHelp = (name: string): string =>
 /** Reads one line, or returns undefined at EOF. Echoes the line unless a terminal already has. */
 function promptLine(prompt: string): string | undefined {
   writeOut(prompt);
-  const line = readStdinLine();
+  const line = brokenPipeExitStatus() === undefined ? readStdinLine() : undefined;
   if (line === undefined || !isStdoutTerminal()) writeOut(`${line ?? ''}\n`);
   return line;
 }

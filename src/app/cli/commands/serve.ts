@@ -23,7 +23,7 @@ import { confirmRealChange } from '../../system/confirm.ts';
 import { withDiskErrors } from '../../system/disk.ts';
 import { formatEnvAssignment } from '../../system/invocation.ts';
 import { removeFile } from '../../system/remove.ts';
-import { writeOut } from '../../system/stdio.ts';
+import { brokenPipeExitStatus, writeOut } from '../../system/stdio.ts';
 import { readUserFile } from '../../system/userFile.ts';
 import type { AddCommand } from './types.ts';
 import { createYesOption } from './yesOption.ts';
@@ -101,7 +101,7 @@ async function serveUntilSignal(lease: LabLease, port: number, kubeconfig: strin
     `The API server is listening on https://127.0.0.1:${port}. Press Ctrl-C to stop it.\nTo connect from another terminal, run:\n\n    ${formatEnvAssignment('KUBECONFIG', file)}\n`,
   );
 
-  await terminated;
+  if (brokenPipeExitStatus() === undefined) await terminated;
   unregister();
   removeFile(servePortPath(lease.directory));
 }
