@@ -5,6 +5,7 @@ import { tryOr } from '#lib/errors.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { SessionError } from '#practice/session/sessionStore.ts';
 import { writeWholeFile } from '../store/atomicWrite.ts';
+import { readWriteTime } from '../store/attempts/workFiles.ts';
 import type { Transaction } from '../store/transaction.ts';
 import { ensureDirectory, withDiskErrors } from '../system/disk.ts';
 
@@ -50,5 +51,6 @@ export function replaceWorkDirectory(
 /** Returns undefined if the file does not exist or was modified after `until`. */
 export function readWorkFile(directory: string, name: string, until = Number.POSITIVE_INFINITY): string | undefined {
   const path = resolveWithin(directory, name);
-  return tryOr(() => (statSync(path).mtimeMs > until ? undefined : decodeText(readFileSync(path))), undefined);
+  const isTooNew = (): boolean => readWriteTime(directory, statSync(path)) > until;
+  return tryOr(() => (isTooNew() ? undefined : decodeText(readFileSync(path))), undefined);
 }

@@ -1,6 +1,6 @@
 // Records the files in a lab's working directory, which the user edits with programs that are not recorded. A file is
 // read only when its size or modification time is new.
-import { existsSync, lstatSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, readFileSync, type Stats, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FileVersion, FileVersions } from '#practice/review/record.ts';
 import { removeFile } from '../../system/remove.ts';
@@ -22,6 +22,15 @@ export const fileVersionPath = (directory: string, name: string, { modifiedAt, s
 export const sizeOfFileVersions = (directory: string): number =>
   readdirSync(fileVersionsDirectory(directory)).reduce((sum, name) => sum + (Number.parseInt(name, 10) || 0), 0);
 
+/**
+ * Returns when a file in the working directory `root` was written or put into place. `mv` and `cp -p` keep the modification
+ * time, but not the change time. That means nothing in a copy of the lab home, whose directories are older than their creation.
+ */
+export function readWriteTime(root: string, { mtimeMs, ctimeMs }: Stats): number {
+  const directory = statSync(root);
+  return directory.birthtimeMs > directory.mtimeMs ? mtimeMs : Math.max(mtimeMs, ctimeMs);
+}
+
 /** Lists regular files, those nearest to the top first. Symbolic links and hidden names are skipped. */
 export function listFiles(root: string): [name: string, version: FileVersion][] {
   const found: [string, FileVersion][] = [];
@@ -30,7 +39,7 @@ export function listFiles(root: string): [name: string, version: FileVersion][] 
     for (const name of readdirSync(join(root, prefix)).sort()) {
       if (found.length + prefixes.length > maxFiles) return found;
       const stats = name.startsWith('.') ? undefined : lstatSync(join(root, prefix, name), { throwIfNoEntry: false });
-      if (stats?.isFile()) found.push([prefix + name, { modifiedAt: stats.mtimeMs, size: stats.size }]);
+      if (stats?.isFile()) found.push([prefix + name, { modifiedAt: readWriteTime(root, stats), size: stats.size }]);
       else if (stats?.isDirectory() && prefix.split('/').length < maxDepth) prefixes.push(`${prefix}${name}/`);
     }
   return found;
