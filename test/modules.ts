@@ -209,7 +209,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
 
   'app/system': {
     imports: ['linux/shell', 'practice/labs'],
-    packages: ['node:module', ...files, 'node:child_process', 'node:tty'],
+    packages: ['node:module', ...files, 'cross-spawn', 'node:child_process', 'node:tty'],
   },
   'app/store': {
     imports: [
@@ -248,11 +248,11 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
       'linux/shell',
       'cluster',
     ],
-    packages: [...files, 'cross-spawn', 'node:child_process'],
+    packages: [...files, 'node:child_process'],
   },
   'app/editor': {
     imports: [...below('app/editor'), 'linux/shell', 'node/commands', 'cluster', ...session],
-    packages: [...files, 'cross-spawn', 'node:child_process'],
+    packages: [...files, 'node:child_process'],
   },
   'app/session': {
     imports: [...below('app/session'), 'cluster', ...session],
@@ -277,7 +277,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
   },
   'app/remote': {
     imports: [...below('app/shell'), 'kubernetes/client', 'clients/kubectl', ...session],
-    packages: [...files, 'cross-spawn', 'node:net', 'node:tls', 'node:worker_threads'],
+    packages: [...files, 'node:net', 'node:tls', 'node:worker_threads'],
   },
   'app/proofs': {
     imports: [...below('app/run'), ...api, 'linux', 'node', 'cluster', 'practice/i18n', ...session, 'app/ui'],

@@ -1,12 +1,12 @@
 // Runs a real program that takes over the terminal until it exits or is suspended. Ctrl-Z returns to the lab's shell.
 
-import { type ChildProcess, spawnSync } from 'node:child_process';
+import { type ChildProcess, type SpawnOptions, spawnSync } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
-import { spawn } from 'cross-spawn';
 import { tryOr } from '#lib/errors.ts';
 import { withAbsolutePath } from '../system/programs.ts';
 import { removeFile } from '../system/remove.ts';
+import { startProgram } from '../system/spawn.ts';
 
 export interface FullScreenLaunch {
   program: string;
@@ -91,17 +91,15 @@ export class FullScreenProgram {
     }
 
     const stdin = inputPath === undefined ? undefined : openSync(inputPath, 'r');
-    // Node's own spawn refuses batch files.
-    const child = spawn(program, [...words], {
+    const options: SpawnOptions = {
       env: withAbsolutePath(env),
       cwd,
       detached: isApart,
       stdio: [stdin ?? 'inherit', 'inherit', 'inherit'],
-    });
-    this.child = child;
+    };
+    this.child = startProgram(program, words, options, (error) => this.end({ error }));
     if (stdin !== undefined) closeSync(stdin);
-    child.on('error', (error) => this.end({ error }));
-    child.on('exit', (status, signal) =>
+    this.child?.on('exit', (status, signal) =>
       this.end({ status: status ?? 128 + (signal ? constants.signals[signal] : 0) }),
     );
   }

@@ -2,10 +2,10 @@
 
 import { unlinkSync } from 'node:fs';
 import { basename } from 'node:path';
-import { spawnSync } from 'cross-spawn';
 import type { EditorResult, EditorWait } from '#lib/sim/index.ts';
 import { editInRealEditor } from '../run/editor.ts';
 import { findOnPath, withAbsolutePath } from '../system/programs.ts';
+import { runProgram } from '../system/spawn.ts';
 import type { TerminalWindow } from '../system/terminalWindow.ts';
 import { editorFamily, findUnsafeArgument, isKnownEditor } from './arguments.ts';
 import { withEditorDirectories } from './windowsEditors.ts';
@@ -29,7 +29,7 @@ export function findProgram(command: string, env: ProcessEnvironment): string {
 
 /** `vi` may be a small build of vim without scripting, and `nano` is Pico on macOS. */
 export const readVersion = (program: string, env: ProcessEnvironment): string =>
-  String(spawnSync(program, ['--version'], { env: withAbsolutePath(env) }).stdout);
+  String(runProgram(program, ['--version'], { env: withAbsolutePath(env) }).stdout);
 
 export const programName = (command: string): string =>
   basename(splitCommand(command)[0] ?? 'vi').replace(/\.(?:exe|bat|cmd)$/i, '');

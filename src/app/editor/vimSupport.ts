@@ -4,11 +4,11 @@
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { spawnSync } from 'cross-spawn';
 import { ignoreErrors } from '../store/attempts/journal.ts';
 import { withTempDirectoryErrors } from '../system/disk.ts';
 import { findOnPath, withAbsolutePath } from '../system/programs.ts';
 import { removeTree } from '../system/remove.ts';
+import { runProgram } from '../system/spawn.ts';
 import { editorFamily } from './arguments.ts';
 import { withSlashes } from './names.ts';
 import { findProgram, type ProcessEnvironment, programName } from './userEditor.ts';
@@ -39,7 +39,7 @@ function canEdit(program: string, env: ProcessEnvironment, isScripted: boolean):
     writeFileSync(join(directory, 'edit.vim'), `${commands.join('\n')}\n`);
     const startup = isScripted ? prepareVimStartup(directory, hostDirectory) : ['-i', 'NONE', '--cmd', unixLineEndings];
     const file = isScripted ? `${hostDirectory}/old` : 'old';
-    spawnSync(program, [...startup, '-u', 'NONE', '-N', '-n', '-es', '-c', sourceCommand('edit.vim'), file], {
+    runProgram(program, [...startup, '-u', 'NONE', '-N', '-n', '-es', '-c', sourceCommand('edit.vim'), file], {
       ...spawnOptions,
       cwd,
       env: { ...env, CKA_LAB_MIRROR: withSlashes(directory), XDG_STATE_HOME: directory, XDG_CACHE_HOME: directory },
@@ -53,14 +53,11 @@ function canEdit(program: string, env: ProcessEnvironment, isScripted: boolean):
 }
 
 function testVim(program: string, name: string, env: ProcessEnvironment): VimSupport {
-  const { stdout, status } = spawnSync(program, ['--version'], {
-    ...spawnOptions,
-    env: withAbsolutePath(env),
-    encoding: 'utf8',
-  });
+  const { stdout, status } = runProgram(program, ['--version'], { ...spawnOptions, env: withAbsolutePath(env) });
+  const version = String(stdout);
   // Other implementations of vi reject this option, and those of the test.
-  if (!/^N?VIM /m.test(stdout ?? '')) return status === 0 || ['vi', 'view'].includes(name) ? 'plain' : 'broken';
-  const hasScripting = /\+eval|^NVIM/m.test(stdout);
+  if (!/^N?VIM /m.test(version)) return status === 0 || ['vi', 'view'].includes(name) ? 'plain' : 'broken';
+  const hasScripting = /\+eval|^NVIM/m.test(version);
   if (hasScripting && canEdit(program, env, true)) return 'scripted';
   if (!canEdit(program, env, false)) return 'broken';
   return hasScripting ? 'degraded' : 'plain';

@@ -1,10 +1,10 @@
 // Runs the credential plugin that the user's kubeconfig names (upstream: client-go's plugin/pkg/client/auth/exec).
 
-import { spawnSync } from 'cross-spawn';
 import { errorCode } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import { SessionError } from '#practice/session/index.ts';
 import { findOnPath, withAbsolutePath } from '../system/programs.ts';
+import { runProgram } from '../system/spawn.ts';
 import { isStdoutTerminal } from '../system/stdio.ts';
 import type { ClientCertificate } from './syncHttpClient.ts';
 
@@ -44,7 +44,7 @@ function runPlugin(
       `exec: executable ${command} not found${installHint ? ` (${String(installHint).trim().split('\n')[0]})` : ''}`,
     );
 
-  const done = spawnSync(program, args ?? [], {
+  const done = runProgram(program, args ?? [], {
     env: { ...withAbsolutePath(process.env), ...pluginEnv, KUBERNETES_EXEC_INFO: JSON.stringify(info) },
     stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'],
   });
@@ -52,7 +52,7 @@ function runPlugin(
   if (done.error || done.status !== 0)
     throw credentialsError(`exec: executable ${command} failed with exit code ${done.status ?? code}`);
   try {
-    return JSON.parse(done.stdout.toString());
+    return JSON.parse(String(done.stdout));
   } catch {
     throw credentialsError(`decoding stdout: the output of ${command} is not valid JSON`);
   }

@@ -1,13 +1,14 @@
 // Opens text in the user's editor, as kubectl does. Mirrors kubectl/pkg/cmd/util/editor.
 
+import { type SpawnSyncOptions, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { type SpawnSyncOptions, spawnSync } from 'cross-spawn';
 import { errorCode } from '#lib/errors.ts';
 import type { EditorResult, EditorWait } from '#lib/sim/index.ts';
 import { withTempDirectoryErrors } from '../system/disk.ts';
 import { findOnPath, withAbsolutePath } from '../system/programs.ts';
+import { runProgram } from '../system/spawn.ts';
 import { isUntrustedDirectory } from '../system/untrustedDirectory.ts';
 
 function writeTemporaryFile({ prefix, extension, text }: EditorWait): string {
@@ -54,7 +55,7 @@ function launchEditor(
 
   const done = needsShell(command)
     ? spawnSync(`${command} ${JSON.stringify(path)}`, { ...options, shell })
-    : program && spawnSync(program, [...words, path], options);
+    : program && runProgram(program, [...words, path], options);
   if (!done || errorCode(done.error) === 'ENOENT') return `unable to launch the editor ${JSON.stringify(command)}`;
 
   print?.(String(done.stdout ?? ''));

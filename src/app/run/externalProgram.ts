@@ -3,10 +3,10 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { spawnSync } from 'cross-spawn';
 import type { ProgramWait, SubprocessResult } from '#lib/sim/index.ts';
 import { findOnPath, withAbsolutePath } from '../system/programs.ts';
 import { removeTree } from '../system/remove.ts';
+import { runProgram } from '../system/spawn.ts';
 import { isUntrustedDirectory } from '../system/untrustedDirectory.ts';
 
 function createTempDirectory({ prefix, files }: NonNullable<ProgramWait['directories']>[number]): string {
@@ -38,7 +38,7 @@ export function runExternalProgram(wait: ProgramWait): SubprocessResult {
 
   const directories = (wait.directories ?? []).map(createTempDirectory);
   try {
-    const done = spawnSync(program, [...directories, ...wait.args], {
+    const done = runProgram(program, [...directories, ...wait.args], {
       stdio: 'inherit',
       env: { ...withAbsolutePath(process.env), ...wait.env },
       // A diff program, such as Git, needs only the directories that it compares.

@@ -26,7 +26,7 @@ it('docs/boundaries.md names every file that can start a process or open a conne
     /\.tsx?$/.test(name),
   );
   const reachesOut =
-    /^import (?!type ).* from '(?:node:(?:child_process|worker_threads|https?)|cross-spawn)';|^import \{.*createServer.* from 'node:net';/m;
+    /^import (?!type ).* from '(?:node:(?:child_process|worker_threads|https?)|cross-spawn|\.\.\/system\/spawn\.ts)';|^import \{.*createServer.* from 'node:net';/m;
   const paths = sources
     .map((name) => join(root, 'src', name))
     .filter((path) => reachesOut.test(readFileSync(path, 'utf8')));
