@@ -8,11 +8,14 @@ const portOf = (url) => Number(url.port) || { 'http:': 80, 'https:': 443, 'socks
 const loginOf = (proxy) => [proxy.username, proxy.password].map(decodeURIComponent);
 const proxyHeaders = (proxy) => (proxy.username ? { 'Proxy-Authorization': 'Basic ' + Buffer.from(loginOf(proxy).join(':')).toString('base64') } : {});
 
+// TLS does not allow an address as the server name, but the certificate must still have it.
+const identify = (name) => ({ servername: net.isIP(name) ? '' : name, checkServerIdentity: (_, cert) => tls.checkServerIdentity(name, cert) });
+
 function connectHttp(proxy, server, { ca, servername, rejectUnauthorized }, signal) {
   const path = server.hostname + ':' + portOf(server);
   const target = { host: hostOf(proxy), port: portOf(proxy), method: 'CONNECT', path, headers: { Host: path, ...proxyHeaders(proxy) } };
   return new Promise((resolve, reject) => {
-    const request = modules[proxy.protocol].request({ ...target, ca, servername: servername || (net.isIP(target.host) ? '' : target.host), rejectUnauthorized, signal, agent: false });
+    const request = modules[proxy.protocol].request({ ...target, ca, ...identify(servername || target.host), rejectUnauthorized, signal, agent: false });
     request.on('error', (error) => reject(Object.assign(error, { isFromProxy: true })));
     request.on('connect', (response, socket) => {
       if (response.statusCode === 200) return resolve(socket);
@@ -53,8 +56,7 @@ async function routeThrough(proxy, server, options, signal) {
   const socket = await (proxy.protocol === 'socks5:' ? connectSocks(proxy, server, signal) : connectHttp(proxy, server, options, signal));
   const { ca, cert, key, rejectUnauthorized } = options;
   const host = hostOf(server);
-  const servername = options.servername || (net.isIP(host) ? undefined : host);
-  return { defaultPort: portOf(server), createConnection: () => (server.protocol === 'https:' ? tls.connect({ socket, host, servername, ca, cert, key, rejectUnauthorized }) : socket) };
+  return { defaultPort: portOf(server), createConnection: () => (server.protocol === 'https:' ? tls.connect({ socket, host, ...identify(options.servername || host), ca, cert, key, rejectUnauthorized }) : socket) };
 }`;
 
 export const workerScript = `
@@ -69,7 +71,7 @@ async function send({ url, body, proxy, ...options }) {
   const server = new URL(url);
   const signal = AbortSignal.timeout(timeoutMs);
   const route = proxy ? await routeThrough(new URL(proxy), server, options, signal) : {};
-  const request = modules[server.protocol].request(url, { ...options, ...route, signal });
+  const request = modules[server.protocol].request(url, { ...options, ...identify(options.servername || hostOf(server)), ...route, signal });
   request.on('error', () => {}).end(body);
   let response;
   try {

@@ -157,6 +157,15 @@ describe('trust', () => {
     );
   });
 
+  it.each(['none', 'http', 'socks5'])('checks an address that is given as the name, with the proxy %s', (proxy) => {
+    const port = proxy === 'http' ? ports.http : ports.socks;
+    const route = proxy === 'none' ? {} : { 'proxy-url': `${proxy}://127.0.0.1:${port}` };
+    expect(send([], { cluster: { ...route, 'tls-server-name': '127.0.0.1' } }).kind).toBe('Echo');
+    expect(send([], { cluster: { ...route, 'tls-server-name': '127.0.0.2' } })).toBe(
+      'Unable to connect to the server: tls: failed to verify certificate: x509: certificate is valid for api.test, 127.0.0.1, not 127.0.0.2',
+    );
+  });
+
   it.runIf(process.platform === 'linux')('uses SSL_CERT_FILE and SSL_CERT_DIR if the kubeconfig has no CA', () => {
     const cluster = { 'certificate-authority': undefined };
     expect(send([], { cluster })).toBe(unknownAuthority);
