@@ -3,6 +3,7 @@ import type { Redirection, Word } from 'unbash';
 import { expandHereDocument, expandToString, expandWord } from './expand.ts';
 import { FileAppender } from './fileAppender.ts';
 import { FileError, type ShellFileSystem } from './machine.ts';
+import { openSocket, parseSocketPath } from './sockets.ts';
 import { CallbackSink, type InputSource, type OutputSink, TextSource } from './streams.ts';
 import type { ShellProgram } from './tasks.ts';
 import type { Shell, ShellIo } from './types.ts';
@@ -15,6 +16,9 @@ class RedirectionError extends Error {
   ) {
     super(problem);
   }
+
+  /** The standard error after the redirections that precede the failed one. */
+  err: OutputSink | undefined;
 }
 
 interface Redirected {
@@ -35,7 +39,12 @@ function* redirect(shell: Shell, redirects: readonly Redirection[], io: ShellIo)
   if (redirects.length === 0) return { io, changed: new Map(), close: () => {} };
   const before = new Map<number, InputSource | OutputSink>([...io.more, [0, io.input], [1, io.out], [2, io.err]]);
   const open: RedirectionState = { descriptors: new Map(before), close: [], err: io.err };
-  for (const one of redirects) yield* apply(shell, one, open);
+  try {
+    for (const one of redirects) yield* apply(shell, one, open);
+  } catch (error) {
+    if (error instanceof RedirectionError) error.err = sinkAt(open.descriptors, 2);
+    throw error;
+  }
   const { descriptors } = open;
   const more = new Map([...descriptors].filter(([number]) => number > 2));
   return {
@@ -93,18 +102,22 @@ function* apply(shell: Shell, one: Redirection, open: RedirectionState): ShellPr
     return;
   }
 
+  const address = parseSocketPath(shell, target);
+  const socket = address && (yield* openSocket(shell, address, sinkAt(descriptors, 2)));
+  if (typeof socket === 'string') throw new RedirectionError(`${target}: ${socket}`);
+
   if (one.operator === '<') {
-    descriptors.set(number ?? 0, openForReading(shell, target));
+    descriptors.set(number ?? 0, socket ?? openForReading(shell, target));
     return;
   }
 
   if (one.operator === '<>') {
-    descriptors.set(number ?? 0, openReadWrite(shell, target, open));
+    descriptors.set(number ?? 0, socket ?? openReadWrite(shell, target, open));
     return;
   }
 
   const isBoth = one.operator === '&>' || one.operator === '&>>' || (one.operator === '>&' && number === undefined);
-  const sink = openForWriting(shell, target, one.operator.endsWith('>>'), one.operator !== '>|', open);
+  const sink = socket ?? openForWriting(shell, target, one.operator.endsWith('>>'), one.operator !== '>|', open);
   descriptors.set(number ?? 1, sink);
   if (isBoth) descriptors.set(2, sink);
 }
@@ -243,7 +256,7 @@ export function* withRedirections(
     shell.substitutions.release(shell.substitutionPaths.splice(places));
   } catch (error) {
     if (!(error instanceof RedirectionError)) throw error;
-    io.err.push(shell.formatError(error.message, error.doing));
+    (error.err ?? io.err).push(shell.formatError(error.message, error.doing));
     return 1;
   }
   if (isPermanent) {

@@ -102,3 +102,29 @@ it("ip shows the network interface, and flannel's interfaces on nodes", async ()
     'ssh node01',
   );
 });
+
+it('connects for a redirection to /dev/tcp, only in bash', () =>
+  check(
+    {
+      "timeout 2 bash -c '</dev/tcp/node01/10250' && echo open": 'open\n',
+      'echo > /dev/tcp/localhost/22 && echo > /dev/udp/node01/1 && echo open': 'open\n',
+      '</dev/tcp/node01/1; echo $?':
+        '-bash: connect: Connection refused\n-bash: /dev/tcp/node01/1: Connection refused\n1\n',
+      '2>/dev/null </dev/tcp/node01/1 || echo closed': 'closed\n',
+      '</dev/tcp/nowhere.example/80':
+        '-bash: nowhere.example: Name or service not known\n-bash: /dev/tcp/nowhere.example/80: Invalid argument\n',
+      "timeout 2 bash -c '</dev/tcp/10.96.9.9/80'; echo $?": '124\n',
+      'exec 3<>/dev/tcp/node01/22; echo hello >&3; cat <&3':
+        'cka-lab: exchanging data through /dev/tcp or /dev/udp is not simulated. This is a limit of the lab. Use nc or curl.\n',
+      "sh -c '</dev/tcp/node01/22' 2>/dev/null || echo 'no such file'": 'no such file\n',
+    },
+    'ssh controlplane',
+  ));
+
+it('rejects a URL without a host', () =>
+  check({
+    'curl -sS http://$UNSET:30080/ http:// :80 2>&1 | uniq -c':
+      '      3 curl: (3) URL using bad/illegal format or missing URL\n',
+    'curl -sS http:///node01:1 2>&1 | cut -c1-45': 'curl: (7) Failed to connect to node01 port 1 \n',
+    'wget http://$UNSET:30080/; echo $?': 'http://:30080/: Invalid host name.\n1\n',
+  }));

@@ -85,6 +85,9 @@ export const busyboxWget: ShellCommand = defineTool(optionSpec, function* (call,
   }
 
   const url = parseUrl(address);
+  const badAddress = `bad address '${/^(?:\w+:\/\/)?([^/]*)/.exec(address)?.[1]}'`;
+  if (url.host === '') return printToolError(call, badAddress);
+
   const timeoutMs = parseSecondsToMs(options.value('T'));
   const post = options.value('post-data');
   const request: HttpFetchOptions = {
@@ -102,7 +105,7 @@ export const busyboxWget: ShellCommand = defineTool(optionSpec, function* (call,
     if (notice) err.push(notice);
     return status;
   };
-  if (result.sort === 'unresolved') return failed(`bad address '${/^(?:\w+:\/\/)?([^/]*)/.exec(address)?.[1]}'`);
+  if (result.sort === 'unresolved') return failed(badAddress);
   if (result.sort === 'failed')
     return failed(
       result.why === 'timeout' && timeoutMs !== undefined

@@ -23,13 +23,14 @@ export interface ParsedHttpUrl {
   user: string | undefined;
 }
 
+/** The host is empty if the URL has none. As in curl, up to three slashes may follow the scheme. */
 export function parseUrl(text: string): ParsedHttpUrl {
-  const match = /^(?:(https?):\/\/)?(?:([^@/]*)@)?(\[[^\]]*\]|[^/:?]+)(?::(\d+))?([/?][^#]*)?/.exec(text);
+  const match = /^(?:(https?):\/{1,3})?(?:([^@/]*)@)?(\[[^\]]*\]|[^/:?]*)(?::(\d+))?([/?][^#]*)?/.exec(text);
   const tls = match?.[1] === 'https';
   const path = match?.[5] ?? '/';
   return {
     tls,
-    host: match?.[3] ?? text,
+    host: match?.[3] ?? '',
     port: Number(match?.[4] ?? (tls ? 443 : 80)),
     path: path.startsWith('/') ? path : `/${path}`,
     user: match?.[2],

@@ -172,6 +172,11 @@ function* download(call: CommandCall, options: ToolOptions, text: string): Shell
     if (!options.has('q')) call.err.push(more);
   };
   const url = parseUrl(text);
+  if (url.host === '') {
+    log(`${text}: Invalid host name.\n`);
+    return 1;
+  }
+
   const body = options.value('post-data');
   const headers = Object.fromEntries(
     options

@@ -95,6 +95,8 @@ class Transfer {
     if (scheme.toLowerCase() === 'file')
       return this.write(path, readFile(call, rest, new Failure(37, `Couldn't open file ${rest}`)));
 
+    if (info.url.host === '') throw new Failure(3, 'URL using bad/illegal format or missing URL');
+
     const answer = yield* this.follow();
     const refusal =
       answer.status >= 400 ? new Failure(22, `The requested URL returned error: ${answer.status}`) : undefined;
