@@ -67,3 +67,20 @@ it('reports what it does not simulate, and leaves the file alone', () => {
     "
   `);
 });
+
+const nest = (levels: number): string => '['.repeat(levels) + ']'.repeat(levels);
+const tooDeep = "Error: bad file '-': the document exceeds the cka-lab limit of 500 levels of nesting\n";
+
+it.each([
+  ['CR line endings', "printf '# note\\ra: 1\\rb: 2\\r' | yq .b", '2\n'],
+  ['YAML with 600 levels', `echo '${nest(600)}' | yq length`, tooDeep],
+  ['YAML with 5,000 levels', `echo '${nest(5000)}' | yq length`, tooDeep],
+  ['JSON with 5,000 levels', `echo '${nest(5000)}' | yq -p json length`, tooDeep],
+  [
+    'a map that merges itself',
+    "echo 'a: &a {<<: *a}' | yq .a.z",
+    'cka-lab: a map that merges itself is not simulated. This is a limit of the lab.\n',
+  ],
+])('reads or refuses %s', (_, line, output) => {
+  expect(runScript(cluster, `${line} 2>&1`).stdout).toBe(output);
+});

@@ -1,4 +1,5 @@
 // The two ways in which yq fails.
+import { maxNestingDepth, nestingLimitMessage } from '#lib/limits.ts';
 
 /** An error that the real yq reports too. */
 export class YqError extends Error {}
@@ -11,4 +12,8 @@ const maxValues = 1_000_000;
 
 export function checkValueCount(count: number): void {
   if (count > maxValues) throw new YqLimitError('a result of yq with more than a million values');
+}
+
+export function checkDepth(depth: number): void {
+  if (depth > maxNestingDepth) throw new YqError(`the document ${nestingLimitMessage}`);
 }

@@ -1,7 +1,7 @@
 // Reads and writes yq's nodes as JSON.
 import { formatJqJson, JqJsonError, JqJsonReader } from '../jq/json.ts';
 import { isArray, isNumber, isObject, JqNumberLiteral, type JqValue, numberOf as numberOfJson } from '../jq/values.ts';
-import { YqError } from './errors.ts';
+import { checkDepth, YqError } from './errors.ts';
 import {
   adopt,
   copyNode,
@@ -18,7 +18,8 @@ import {
 } from './nodes.ts';
 import { explode } from './traverse.ts';
 
-function toNode(value: JqValue): YqNode {
+function toNode(value: JqValue, depth = 0): YqNode {
+  checkDepth(depth);
   if (typeof value === 'string') return createString(value);
   if (!isArray(value) && !isObject(value)) {
     const text =
@@ -30,7 +31,7 @@ function toNode(value: JqValue): YqNode {
 
   const node = isArray(value) ? createSequence([]) : createMap([]);
   for (const [key, child] of value.entries())
-    adopt(node, toNode(child), typeof key === 'string' ? createString(key) : undefined);
+    adopt(node, toNode(child, depth + 1), typeof key === 'string' ? createString(key) : undefined);
   return node;
 }
 
@@ -40,6 +41,8 @@ export function parseJsonNodes(text: string): YqNode[] {
   try {
     for (let value = reader.next(); value !== undefined; value = reader.next()) nodes.push(toNode(value));
   } catch (error) {
+    // The reader's own limit is beyond the size of the stack.
+    if (error instanceof RangeError) checkDepth(Number.POSITIVE_INFINITY);
     throw error instanceof JqJsonError ? new YqError(`json: ${error.message}`) : error;
   }
   return nodes;

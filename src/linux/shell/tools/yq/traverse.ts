@@ -46,10 +46,16 @@ const withoutRepeatedKeys = (values: readonly YqNode[]): YqNode[] => [
 
 /** The items of a sequence, or the values of a map with those that it merges. */
 export function listValues(node: YqNode): YqNode[] {
-  const { kind, children } = resolveAlias(node);
-  if (kind !== 'map') return [...children];
-  const values = children.flatMap((value) => (isMergeEntry(value) ? listMergedMaps(value).flatMap(listValues) : value));
-  return withoutRepeatedKeys(values);
+  const resolved = resolveAlias(node);
+  return resolved.kind === 'map' ? listMapValues(resolved, []) : [...resolved.children];
+}
+
+/** `mergedInto` has the maps that merge this one. */
+function listMapValues(map: YqNode, mergedInto: readonly YqNode[]): YqNode[] {
+  if (mergedInto.includes(map)) throw new YqLimitError('a map that merges itself');
+  const listMerged = (value: YqNode): YqNode[] =>
+    listMergedMaps(value).flatMap((merged) => listMapValues(merged, [...mergedInto, map]));
+  return withoutRepeatedKeys(map.children.flatMap((value) => (isMergeEntry(value) ? listMerged(value) : value)));
 }
 
 export const listDescendants = (node: YqNode, includesKeys: boolean): YqNode[] => [

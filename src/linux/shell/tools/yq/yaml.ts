@@ -16,7 +16,7 @@ import {
 } from 'yaml';
 import { parseYamlDocuments } from '#lib/yaml/yaml.ts';
 import { YamlError } from '#lib/yaml/yamlCursor.ts';
-import { YqError } from './errors.ts';
+import { checkDepth, YqError } from './errors.ts';
 import { adopt, createMap, createScalar, createSequence, resolveTag, type YqNode, type YqStyle } from './nodes.ts';
 
 const standardPrefix = 'tag:yaml.org,2002:';
@@ -84,7 +84,8 @@ class YamlReader {
     node.headComment = undefined;
   }
 
-  read(source: unknown): YqNode {
+  read(source: unknown, depth = 0): YqNode {
+    checkDepth(depth);
     if (!isNode(source)) return createScalar('!!null', '');
     const node = this.createNode(source);
     node.headComment = source.commentBefore?.replace(/\n+/g, '\n').trimEnd();
@@ -95,11 +96,11 @@ class YamlReader {
       this.anchors.set(source.anchor, node);
     }
 
-    if (isSeq(source)) for (const item of source.items) adopt(node, this.read(item));
+    if (isSeq(source)) for (const item of source.items) adopt(node, this.read(item, depth + 1));
     if (isMap(source))
       for (const { key, value } of source.items) {
-        const keyNode = this.read(key);
-        this.moveLeadingComment(adopt(node, this.read(value), keyNode), key);
+        const keyNode = this.read(key, depth + 1);
+        this.moveLeadingComment(adopt(node, this.read(value, depth + 1), keyNode), key);
       }
     return node;
   }
@@ -107,7 +108,7 @@ class YamlReader {
 
 /** Returns the root of each document. */
 export function parseYamlNodes(input: string): YqNode[] {
-  const text = input.replace(/^\ufeff/, '');
+  const text = input.replace(/^\ufeff/, '').replace(/\r(?!\n)/g, '\n');
   const header = /^(?:[ \t]*(?:#.*|---[ \t]*)?\r?(?:\n|$))*/.exec(text)?.[0] ?? '';
   // Blank lines replace the header, so that an error has its line number.
   const body = header.replace(/[^\n]/g, '') + text.slice(header.length);
@@ -118,6 +119,7 @@ export function parseYamlNodes(input: string): YqNode[] {
     prettyErrors: false,
   });
   const [error] = documents.flatMap(({ errors }) => errors);
+  if (error?.code === 'RESOURCE_EXHAUSTION') checkDepth(Number.POSITIVE_INFINITY);
   if (error) throw new YqError(`yaml: ${findYamlError(text) ?? error.message}`);
 
   const reader = new YamlReader(body);
