@@ -81,3 +81,21 @@ Error loading file hosts
 error:05800088:x509 certificate routines:X509_load_cert_crl_file_ex:no certificate or crl found:../crypto/x509/by_file.c:252:
 `);
 });
+
+it.each(['genpkey -algorithm ed25519', 'ecparam -name secp384r1', 'req -newkey ed448', 'req -newkey ec'])(
+  'reports that the key type of "%s" is not simulated',
+  async (args) => {
+    expect(await outputOf(`openssl ${args}`)).toBe(
+      `cka-lab: "openssl ${args}" is not simulated. This is a limit of the lab.\n`,
+    );
+  },
+);
+
+it('creates no key on another curve than the requested one', async () => {
+  expect(
+    await outputOf('openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-384; openssl ecparam -name p256'),
+  ).toBe(
+    'cka-lab: "openssl genpkey -pkeyopt ec_paramgen_curve:P-384" is not simulated. This is a limit of the lab.\n' +
+      'ecparam: unknown curve name (p256)\n',
+  );
+});

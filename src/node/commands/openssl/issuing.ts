@@ -1,7 +1,9 @@
 // openssl req and x509: certificate requests, self-signed certificates and CA-signed certificates.
+
 import { createHash, createPublicKey } from 'node:crypto';
 import { createCertificateRequest, issueCertificate, parseCertificateRequest } from '#lib/pki/x509.ts';
 import { type CommandCall, type ShellProgram, write } from '#linux/shell/index.ts';
+import { UnsimulatedOptionError } from '#linux/shell/tools/options.ts';
 import {
   generateRsaKeyForPath,
   loadSigningKeyPair,
@@ -13,6 +15,7 @@ import {
 } from './common.ts';
 import { OpensslError } from './errors.ts';
 import { getSetting, parseOpensslConfiguration, readExtensions } from './extensions.ts';
+import { refuseUnsimulatedAlgorithm } from './keyTypes.ts';
 import { formatOpensslName, type OpensslSubject, parseSubjectString } from './names.ts';
 import { promptForSubject } from './subjectPrompt.ts';
 import {
@@ -88,6 +91,11 @@ export function* req(call: CommandCall): ShellProgram<void> {
     yield* showRequest(call, options, yield* readOpensslInput(call, options.value('in'), 'certificate request'));
     return;
   }
+
+  const [algorithm = ''] = (options.value('newkey') ?? '').split(':');
+  refuseUnsimulatedAlgorithm('req -newkey ', algorithm);
+  // The new key is always an RSA key.
+  if (algorithm.toLowerCase() === 'ec') throw new UnsimulatedOptionError('req -newkey ec');
 
   const config = yield* fileLines(call, options.value('config'));
   const given = options.value('key');

@@ -10,6 +10,7 @@ import {
   writeOpensslOutput,
 } from './common.ts';
 import { cannotReadError, OpensslError } from './errors.ts';
+import { checkCurve, refuseUnsimulatedAlgorithm } from './keyTypes.ts';
 import { computeHexDigest, modulusOf } from './x509Text.ts';
 
 const ecKey = (path: string): string =>
@@ -33,6 +34,12 @@ export function* genpkey(call: CommandCall): ShellProgram<void> {
   const options = parseOpensslOptions(call, 'out algorithm pkeyopt outform', 'text quiet help');
   const algorithm = (options.value('algorithm') ?? '').toUpperCase();
   const path = options.value('out');
+  refuseUnsimulatedAlgorithm('genpkey -algorithm ', options.value('algorithm') ?? '');
+  for (const setting of options.values('pkeyopt')) {
+    const [name, curve = ''] = setting.split(':');
+    if (name === 'ec_paramgen_curve' || name === 'group')
+      checkCurve(`genpkey -pkeyopt ${name}:`, curve, 'genpkey: Error generating EC key');
+  }
   if (!['RSA', 'EC'].includes(algorithm))
     throw new OpensslError(
       algorithm === '' ? 'genpkey: Use -help for summary.' : `genpkey: Error initializing ${algorithm} context`,
@@ -48,11 +55,14 @@ export function* genpkey(call: CommandCall): ShellProgram<void> {
 
 export function* ecparam(call: CommandCall): ShellProgram<void> {
   const options = parseOpensslOptions(call, 'name out in', 'genkey noout list_curves text help');
-  const name = options.value('name');
-  if (options.has('list_curves')) yield* write(call.out, '  prime256v1: X9.62/SECG curve over a 256 bit prime field\n');
-  else if (name !== 'prime256v1' && name !== 'P-256')
-    throw new OpensslError(`ecparam: unknown curve name (${name ?? ''})`);
-  else if (options.has('genkey'))
+  const name = options.value('name') ?? '';
+  if (options.has('list_curves')) {
+    yield* write(call.out, '  prime256v1: X9.62/SECG curve over a 256 bit prime field\n');
+    return;
+  }
+
+  checkCurve('ecparam -name ', name, `ecparam: unknown curve name (${name})`);
+  if (options.has('genkey'))
     yield* writeOpensslOutput(
       call,
       options.value('out'),
