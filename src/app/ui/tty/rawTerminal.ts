@@ -48,6 +48,8 @@ export class RawTerminal {
   };
 
   private retake(): void {
+    // A stopped process misses the signal, on which Node.js reads the size of the window.
+    process.emit('SIGWINCH', 'SIGWINCH');
     this.options.redraw();
     this.acquire();
   }
