@@ -76,7 +76,7 @@ export function closeOrphanedCluster(home: string = labHome(), lease: () => LabL
 function createSuspendedClusterStore(
   lease: LabLease,
   directory: string,
-): Pick<SessionStore, 'suspend' | 'loadSuspended' | 'clearSuspended'> {
+): Pick<SessionStore, 'suspend' | 'loadSuspended' | 'deleteSuspended'> {
   const file = (name: string): SaveFile => new SaveFile(join(directory, name), 'cluster');
   return {
     suspend: (name, state) =>
@@ -85,7 +85,7 @@ function createSuspendedClusterStore(
       const saved = lease.transact((transaction) => transaction.readSaveFile(file(name)));
       return saved && decodeSavedCluster(saved, lease.directory);
     },
-    clearSuspended: () => lease.transact((transaction) => transaction.remove(directory)),
+    deleteSuspended: (name) => lease.transact((transaction) => transaction.remove(join(directory, name))),
   };
 }
 

@@ -102,7 +102,9 @@ export function createMemorySessionStore(
       const state = suspended.get(name);
       return state && copyClusterState(state);
     },
-    clearSuspended: () => suspended.clear(),
+    deleteSuspended: (name) => {
+      for (const key of suspended.keys()) if (`${key}/`.startsWith(`${name}/`)) suspended.delete(key);
+    },
     drillSlot: createClusterSlot(createCluster, readClock),
     directoryOf: (place) => `work/${place}`,
     writeWorkDirectory: (_, files) => {

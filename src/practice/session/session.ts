@@ -36,7 +36,7 @@ import {
   withPlausibleBestTime,
 } from './labs/selection.ts';
 import { Solutions } from './labs/solution.ts';
-import { isStillAt, openNextPage, scoreAllSteps, viewSteps } from './labs/steps.ts';
+import { isStillAt, openNextPage, scoreAllSteps, stepStartName, viewSteps } from './labs/steps.ts';
 import { readTimer, startTimer } from './labs/timer.ts';
 import { leaveTutorialCluster } from './labs/tutorialCluster.ts';
 import { TutorialRunner } from './labs/tutorials.ts';
@@ -281,7 +281,7 @@ export class Session {
       if (!opened) throw noLabInProgressError();
 
       this.store.leave();
-      if (opened.position) this.store.clearSuspended();
+      if (opened.position) this.store.deleteSuspended(stepStartName);
       this.store.changeProgress((draft) => {
         delete draft.opened;
       });

@@ -87,7 +87,8 @@ export interface SessionStore {
   /** Saves a suspended cluster under a name while another cluster is in use. */
   suspend(name: string, state: ClusterState): void;
   loadSuspended(name: string): ClusterState | undefined;
-  clearSuspended(): void;
+  /** Deletes the suspended cluster with this name, and those named `NAME/...`. */
+  deleteSuspended(name: string): void;
   /** The records of attempts. Undefined if attempts are not recorded. */
   attempts?: AttemptStore;
   /** Discards the last failed command, which `why` would explain. */

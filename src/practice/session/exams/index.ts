@@ -7,12 +7,13 @@ import { placementTest, StudyModel } from '../../progress/study/index.ts';
 import { DrillRunner } from '../drills/index.ts';
 import { describeSavedTask, generateLabs, isGeneratedLabId } from '../generatedLabs.ts';
 import { endAttempt } from '../labs/grading.ts';
+import { leaveTutorialCluster } from '../labs/tutorialCluster.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { displayedTaskOf, isOver, minute, readExamClock, setDisplayedTask } from './clock.ts';
 import { type ExamSelection, type PlannedExam, planExam } from './plan.ts';
 import { buildExamReport, type ExamReport } from './report.ts';
 import { createRunningExam, type ExamOptions, type ExamSummary, listExams, listLabsToFill } from './start.ts';
-import { ExamTasks } from './tasks.ts';
+import { ExamTasks, examStorageKey } from './tasks.ts';
 import { ExamTerminal } from './terminal.ts';
 import { buildExamView, type ExamTask, type ExamView, examWarnings } from './view.ts';
 
@@ -58,13 +59,12 @@ export class ExamRunner {
       this.refuseWhenRunning();
       endAttempt(store);
 
-      const { opened, tutorialCluster } = store.readProgress();
+      leaveTutorialCluster(store);
       // Leaving loads and saves the cluster even if it is the sandbox.
-      if (opened || tutorialCluster) store.leave();
-      store.clearSuspended();
+      if (store.readProgress().opened) store.leave();
+      store.deleteSuspended(examStorageKey);
       store.changeProgress((draft) => {
         delete draft.opened;
-        delete draft.tutorialCluster;
       });
 
       store.saveLabs(labs);
@@ -308,7 +308,7 @@ export class ExamRunner {
   /** Restores the user's own cluster. Call in a transaction. */
   private close(): void {
     this.store.leave();
-    this.store.clearSuspended();
+    this.store.deleteSuspended(examStorageKey);
     this.store.changeExam(() => undefined);
   }
 

@@ -40,8 +40,10 @@ import { excuseStartingState } from './mistakes.ts';
 import { describeOpenFaults } from './openFaults.ts';
 import { findWrongHostWrites } from './wrongHost.ts';
 
+export const examStorageKey = 'exam';
+
 /** The key under which a task's cluster and files are stored. */
-export const taskStorageKey = (n: number): string => `exam/${String(n).padStart(2, '0')}`;
+export const taskStorageKey = (n: number): string => `${examStorageKey}/${String(n).padStart(2, '0')}`;
 
 /** The cluster of a task that is opened for the first time. The exam clock does not count the time since `startedAt`. */
 interface PreparedTask extends PreparedLabCluster {

@@ -27,7 +27,7 @@ export function enterNewTutorialCluster(store: SessionStore, tutorial: Tutorial)
   enterTutorialCluster(store, tutorial, loadOrPrepareStart(store, { lab: tutorial }).state);
 }
 
-/** Returns false if the cluster is no longer saved, because an exam deletes all suspended clusters. */
+/** Returns false if no cluster is saved for the tutorial. */
 export function resumeTutorialCluster(store: SessionStore, tutorial: Tutorial): boolean {
   const state = store.loadSuspended(storageKeyOf(tutorial.id));
   if (state) enterTutorialCluster(store, tutorial, state, store.readProgress().tutorialTerminals?.[tutorial.id]);
@@ -38,7 +38,8 @@ export function resumeTutorialCluster(store: SessionStore, tutorial: Tutorial): 
 export function leaveTutorialCluster(store: SessionStore, { isDiscarded = false } = {}): string | undefined {
   const id = store.readProgress().tutorialCluster?.id;
   if (id === undefined) return undefined;
-  if (!isDiscarded)
+  if (isDiscarded) store.deleteSuspended(storageKeyOf(id));
+  else
     store.suspend(
       storageKeyOf(id),
       store.withCluster(({ state }) => state),

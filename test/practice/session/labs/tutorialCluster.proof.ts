@@ -57,7 +57,7 @@ it('suspends and resumes the cluster, and restores the sandbox at the end', () =
   expect([tutorial.isOnOwnCluster, listConfigMaps()]).toEqual([false, ['mine']]);
 });
 
-it('resumes after a lab, and starts again after an exam', () => {
+it('resumes after a lab and after an exam', () => {
   const { session, tutorial, listConfigMaps } = openOwnTutorial();
   tutorial.move(1);
   session.start('st-default-class');
@@ -70,7 +70,7 @@ it('resumes after a lab, and starts again after an exam', () => {
   session.exam.finish();
   expect([tutorial.isOnOwnCluster, listConfigMaps()]).toEqual([false, ['mine']]);
   tutorial.enter('own');
-  expect([tutorial.current().steps.page, listConfigMaps()]).toEqual([1, ['prepared']]);
+  expect([tutorial.current().steps.page, listConfigMaps()]).toEqual([2, ['prepared', 'two']]);
 });
 
 it('resumes on the host where the user left it, but restarts on the base host', () => {
