@@ -1669,6 +1669,9 @@ tutorial:
     stalled: Waiting has not helped. Check your work, or restart the step ({menuKey} r).
     failed: The command failed. Read its error message.
     broken: Pod {name} cannot start. Find the cause, or restart the step ({menuKey} r).
+  confirmLoss: 'The tutorial needs to delete or change your own work in the sandbox: {names}. Continue?'
+  confirmLosses: 'The tutorial needs to delete or change your own work in the sandbox: {names}, and {count} more. Continue?'
+  keepAndFinish: Keep and finish
   confirmRestartOwn: Restart the tutorial on a new cluster? Your sandbox is kept.
   derivedHint:
     demonstration: 'Type {commands} with the arguments that are shown. Tab completes a name, and ↑ recalls a command so that you can correct it.'

@@ -1575,6 +1575,9 @@ tutorial:
     stalled: 기다려도 해결되지 않습니다. 작업을 확인하거나 단계를 다시 시작({menuKey} r)하세요.
     failed: 명령이 실패했습니다. 오류 메시지를 읽어 보세요.
     broken: '{name} 파드가 시작되지 않습니다. 원인을 찾거나 단계를 다시 시작({menuKey} r)하세요.'
+  confirmLoss: '튜토리얼이 샌드박스에서 직접 만든 다음 항목을 삭제하거나 변경해야 합니다: {names}. 계속할까요?'
+  confirmLosses: '튜토리얼이 샌드박스에서 직접 만든 다음 항목을 삭제하거나 변경해야 합니다: {names} 외 {count}개. 계속할까요?'
+  keepAndFinish: 유지하고 마치기
   confirmRestartOwn: 새 클러스터에서 다시 시작할까요? 샌드박스는 유지됩니다.
   derivedHint:
     demonstration: '{commands} 명령을 표시된 인수와 함께 입력하세요. Tab 키로 이름을 자동 완성하고, ↑ 키로 이전 명령을 불러와 고칠 수 있습니다.'

@@ -124,6 +124,8 @@ export interface ClusterState {
   isSandbox?: true;
   /** The cluster is a new sandbox, in which the user has changed nothing. */
   isUntouched?: true;
+  /** By tutorial: the keys of what was created in the sandbox while it was open. The simulation does not read it. */
+  tutorialWork?: Record<string, string[]>;
   /** Set once a task's setup has ended: the images that it named. An unknown one may be its fault. */
   setupImages?: string[];
   /** The user has turned placeholders on. */

@@ -255,6 +255,8 @@ steps:
       Create a Pod named `sessions` with the label `tier=cache` and two containers. One runs the image `redis:7`. The
       other is named `web`, and runs `nginx:1.27`.
     challenge: true
+    prepare:
+      - ssh base rm -f /home/candidate/sessions.yaml
     solution: |-
       kubectl run sessions --image=redis:7 --labels=tier=cache --dry-run=client -o yaml > sessions.yaml
       vim sessions.yaml

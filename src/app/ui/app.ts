@@ -6,6 +6,7 @@ import type { MessageParams } from '#practice/i18n/index.ts';
 import { PreparationError } from '#practice/labs/index.ts';
 import type { Session } from '#practice/session/index.ts';
 import type { CopyOutcome } from '../system/clipboard.ts';
+import { ActivityRecorder } from './activity.ts';
 import type { AppDeps, AppShell, TerminalWindow } from './appDeps.ts';
 import type { App, AppScreen, PagerPage, QuestionLabels, ScreenName, TerminalSize } from './context.ts';
 import type { Action } from './frame/actions.ts';
@@ -58,6 +59,7 @@ export class AppController implements App {
   windowSize: TerminalSize;
   readonly exam: ExamClock;
   readonly upcoming: UpcomingItems;
+  private readonly activity: ActivityRecorder;
   isSuspended = false;
   screen: AppScreen;
   page: PagerPage | undefined;
@@ -93,6 +95,7 @@ export class AppController implements App {
     this.hasMouse = mouse;
     this.exam = new ExamClock(this);
     this.upcoming = new UpcomingItems(this);
+    this.activity = new ActivityRecorder(this);
     this.screen = screens[options.first ?? 'home'](this);
     this.screen.shown?.();
   }
@@ -171,6 +174,7 @@ export class AppController implements App {
 
   press(key: KeyPress): void {
     this.upcoming.keyPressed();
+    this.activity.keyPressed();
     this.typeAhead.press(key);
   }
 
@@ -327,6 +331,7 @@ export class AppController implements App {
     } finally {
       this.isSuspended = false;
       this.upcoming.keyPressed();
+      this.activity.editorClosed();
       this.tick();
     }
   };

@@ -68,6 +68,8 @@ export interface AppScreen {
   readonly requests?: RequestFollower | undefined;
   /** Called once per second while the screen is shown. */
   tick?(): void;
+  /** Counts the user's time, on a screen that is not of a lab or an exam. */
+  recordActivity?(activity: { wasInEditor: boolean }): void;
   /** Called each time the screen becomes visible. */
   shown?(): void;
   /** Called when another screen replaces this one or the app exits. */

@@ -5,3 +5,6 @@ export const isPlausibleTime = (time: number, targetMinutes: number): boolean =>
 
 /** A user who does nothing for longer is away. The cluster also sleeps after this time without a command. */
 export const maxIdleTime = 10 * 60_000;
+
+/** Replaces `maxIdleTime` while an editor is open, whose keys the lab cannot see. */
+export const maxEditorTime = 30 * 60_000;

@@ -1,7 +1,7 @@
 // The public API for saved progress: attempts, results, positions, and their migrations.
 
 export type { LabAttempt } from './attempt.ts';
-export { isPlausibleTime, maxIdleTime } from './durations.ts';
+export { isPlausibleTime, maxEditorTime, maxIdleTime } from './durations.ts';
 export {
   type ExamRecord,
   hasPointsOrTime,

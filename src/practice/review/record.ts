@@ -91,6 +91,8 @@ export type AttemptEventBody =
   | { type: 'hint' | 'why' | 'solution'; text?: string }
   /** The user has quit the app, or is looking at the task. */
   | { type: 'pause' | 'resume' }
+  /** The user has pressed a key in the app. Only a sample of the keys is recorded. */
+  | { type: 'key' }
   | { type: 'docs'; from: Instant }
   /** `isSettled` is false at the start of a command, when its redirections may already have emptied a file. */
   | { type: 'files'; files: FileVersions; isSettled: boolean }

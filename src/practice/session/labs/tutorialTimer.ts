@@ -2,15 +2,17 @@
 import { ensureTutorialRecord, maxIdleTime } from '../../progress/index.ts';
 import type { SessionStore } from '../sessionStore.ts';
 
-/** Call at each command and step. The time before the user opens the tutorial (`isArriving`) was spent elsewhere. */
-export function recordTutorialWork(store: SessionStore, id: string, { isArriving = false } = {}): void {
+/** Call at each action of the user. Returns false if they were away, because the previous one was over `maxGap` ago. */
+export function recordTutorialWork(store: SessionStore, id: string, maxGap = maxIdleTime): boolean {
   const now = store.now();
+  let isPresent = true;
   store.changeProgress((draft) => {
     const record = ensureTutorialRecord(draft, id);
     const { at, time } = record.worked ?? { at: now, time: 0 };
     const gap = now - at;
     const earlier = store.day(at) === store.day(now) ? time : 0;
-    const isWork = !isArriving && gap > 0 && gap <= maxIdleTime;
-    record.worked = { at: now, time: earlier + (isWork ? gap : 0) };
+    isPresent = gap <= maxGap;
+    record.worked = { at: now, time: earlier + (isPresent ? Math.max(0, gap) : 0) };
   });
+  return isPresent;
 }

@@ -20,6 +20,8 @@ import {
   finishTutorial,
   forgetTutorialPositions,
   listFinishTimes,
+  maxEditorTime,
+  maxIdleTime,
   positionAt,
   type StepPosition,
   saveTutorialPosition,
@@ -41,6 +43,7 @@ import {
   leaveTutorialCluster,
   resumeTutorialCluster,
 } from './tutorialCluster.ts';
+import { TutorialOwnership } from './tutorialOwnership.ts';
 import { followReplay, type Replay, replayInSandbox, replayTutorial } from './tutorialReplay.ts';
 import { recordTutorialWork } from './tutorialTimer.ts';
 
@@ -71,6 +74,10 @@ export class TutorialRunner {
   private tracker: StepTracker | undefined;
   /** The tutorial that this runner entered. Another window may have opened a different one since. */
   private entered: Tutorial | undefined;
+  /** Undefined unless the tutorial runs in the sandbox. */
+  private ownership: TutorialOwnership | undefined;
+  /** Outlives `ownership`, because the user can agree to a loss in order to enter. */
+  private readonly allowedLosses = new Set<string>();
 
   constructor(private readonly store: SessionStore) {}
 
@@ -163,7 +170,10 @@ export class TutorialRunner {
     return this.tracker;
   }
 
-  /** Resumes a tutorial, or starts from its first step if it is not in progress. `find` describes the default. */
+  /**
+   * Resumes a tutorial, or starts from its first step if it is not in progress. `find` describes the default. Like every
+   * action that runs the tutorial's commands, it can throw a `SandboxConflict`.
+   */
   enter(id?: string): void {
     const lab = this.find(id);
     if (this.isBlocked(lab)) throw new SessionError(explainMissingVim(this.store));
@@ -171,7 +181,9 @@ export class TutorialRunner {
     this.tracker = undefined;
     this.store.transact(() => {
       leaveTutorialCluster(this.store);
-      recordTutorialWork(this.store, lab.id, { isArriving: true });
+      this.beginVisit(lab);
+      // The time before was spent elsewhere.
+      recordTutorialWork(this.store, lab.id, 0);
       const isStarted = tutorialStateOf(progress, lab.id) === 'started';
       const isResumed = isStarted && (!lab.hasOwnCluster || resumeTutorialCluster(this.store, lab));
       if (!isResumed && lab.hasOwnCluster) enterNewTutorialCluster(this.store, lab);
@@ -183,6 +195,25 @@ export class TutorialRunner {
     this.entered = lab;
   }
 
+  private beginVisit({ id, hasOwnCluster }: Tutorial): void {
+    this.ownership = hasOwnCluster ? undefined : new TutorialOwnership(id, this.allowedLosses);
+    this.claimNewWork();
+  }
+
+  private claimNewWork(): void {
+    const { ownership, store } = this;
+    if (ownership && !store.readProgress().opened && !store.readExam() && !this.isOnOwnCluster)
+      store.withCluster(({ state }) => ownership.claim(state));
+  }
+
+  /** Runs the tutorial's own commands on its cluster. */
+  private change<Result>(action: (cluster: Cluster) => Result, options?: { skipsTime: boolean }): Result {
+    return this.store.withCluster((cluster) => {
+      const run = (): Result => runCancelable(() => action(cluster));
+      return this.ownership ? this.ownership.protect(cluster.state, run) : run();
+    }, options);
+  }
+
   /** Starts the current tutorial again on a new cluster. `replaceSandbox` runs in the same transaction, if needed. */
   restart(replaceSandbox: () => void): void {
     const { lab } = this.current();
@@ -191,6 +222,7 @@ export class TutorialRunner {
       if (lab.hasOwnCluster) enterNewTutorialCluster(this.store, lab);
       else {
         replaceSandbox();
+        this.beginVisit(lab);
         this.clearSandboxScreens();
         this.store.changeProgress((draft) => forgetTutorialPositions(draft, kept));
       }
@@ -247,7 +279,7 @@ export class TutorialRunner {
       };
     };
     const replayOnSandbox = (): Replay =>
-      store.withCluster((cluster) => runCancelable(() => replayInSandbox(cluster, lab, page)), { skipsTime: true });
+      this.change((cluster) => replayInSandbox(cluster, lab, page), { skipsTime: true });
     const commit = lab.hasOwnCluster ? replayOnNewCluster() : replayOnSandbox;
     try {
       return store.transact(() => {
@@ -272,20 +304,20 @@ export class TutorialRunner {
   }
 
   /** Records the tutorial as finished. Returns whether it had objects to delete and all of them were deleted. */
-  finish(): boolean {
+  finish({ keepsObjects = false } = {}): boolean {
     const { lab, steps } = this.currentOnItsCluster();
     const isCleaned = this.store.transact(() => {
       const page =
-        lab.cleanup &&
-        this.store.withCluster((cluster) =>
-          runCancelable(() => openLabPage(cluster, lab, steps.count + 1, { readUserFile })),
-        );
+        lab.cleanup && !keepsObjects
+          ? this.change((cluster) => openLabPage(cluster, lab, steps.count + 1, { readUserFile }))
+          : undefined;
       leaveTutorialCluster(this.store, { isDiscarded: true });
       recordTutorialWork(this.store, lab.id);
       this.store.changeProgress((draft) => finishTutorial(draft, lab, this.store.now()));
       return page?.setup.problems.length === 0;
     });
     this.entered = undefined;
+    this.ownership = undefined;
     return isCleaned;
   }
 
@@ -314,12 +346,10 @@ export class TutorialRunner {
   private openStep(lab: Tutorial, page: number): void {
     const tracker = new StepTracker(lab, tutorialStepAt(lab, page));
     this.store.transact(() => {
-      const isDone = this.store.withCluster((cluster) =>
-        runCancelable(() => {
-          openLabPage(cluster, lab, page, { readUserFile });
-          return tracker.check(cluster);
-        }),
-      );
+      const isDone = this.change((cluster) => {
+        openLabPage(cluster, lab, page, { readUserFile });
+        return tracker.check(cluster);
+      });
       this.save(lab, { ...positionAt(page), ...(isDone && { done: 'before' }) });
     });
     this.tracker = tracker;
@@ -330,7 +360,16 @@ export class TutorialRunner {
   recordCommand(command: TypedCommand): void {
     const { lab, steps } = this.current();
     this.track(lab, steps.page).record(command);
-    recordTutorialWork(this.store, lab.id);
+    this.recordActivity();
+  }
+
+  /** Counts the time since the user's previous action as work, and gives the tutorial what was created meanwhile. */
+  recordActivity({ wasInEditor = false } = {}): void {
+    const lab = this.entered ?? this.find();
+    const isPresent = recordTutorialWork(this.store, lab.id, wasInEditor ? maxEditorTime : maxIdleTime);
+    // During an absence, the user may have worked in the sandbox from their own shell.
+    if (isPresent) this.claimNewWork();
+    else this.beginVisit(lab);
   }
 
   /** Rechecks the step after a cluster change. Returns whether the step's status changed. */

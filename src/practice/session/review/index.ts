@@ -18,7 +18,7 @@ import {
   type LabAttempt,
   type TaskRecord,
 } from '../../progress/index.ts';
-import type { AttemptHeader, AttemptStore, SavedDiagnosis } from '../../review/record.ts';
+import type { AttemptEventBody, AttemptHeader, AttemptStore, SavedDiagnosis } from '../../review/record.ts';
 import type { AttemptReview, GradingProgress, LabAlternatives } from '../../review/types.ts';
 import { ExamRepairs } from '../exams/repairs.ts';
 import { commitAttempt, refuseHelp } from '../labs/enter.ts';
@@ -330,9 +330,18 @@ export class AttemptReviews {
 
   /** Records that the documentation was open from this time until now. */
   recordDocsVisit(from: Instant = this.store.now()): void {
+    this.appendToOpenAttempt({ type: 'docs', from });
+  }
+
+  /** Records that the user is at the keyboard. */
+  recordKey(): void {
+    this.appendToOpenAttempt({ type: 'key' });
+  }
+
+  private appendToOpenAttempt(event: AttemptEventBody): void {
     const exam = this.store.readExam();
     const id = exam ? this.findExamTask(exam.startedAt, exam.current ?? 0) : this.findCurrent();
-    if (id !== undefined) this.store.attempts?.append(id, { type: 'docs', from });
+    if (id !== undefined) this.store.attempts?.append(id, event);
   }
 }
 

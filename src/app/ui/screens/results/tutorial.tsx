@@ -154,11 +154,12 @@ function TutorialResult({
 export function finishTutorial(
   app: App,
   { time, answers = {} }: Partial<Pick<TutorialOutcome, 'time' | 'answers'>> = {},
+  keepsObjects = false,
 ): AppScreen {
   const { session } = app;
   const tutorial = session.tutorial.current().lab;
   const lost = listLostTaskRows(app, tutorial);
-  const isCleaned = session.tutorial.finish();
+  const isCleaned = session.tutorial.finish({ keepsObjects });
   const { skills } = session.progress.changesOf({ kind: 'tutorial', id: tutorial.id });
   const outcome = { tutorial, time, isCleaned, skills, answers, rows: listNextRows(app, tutorial, lost) };
   const position = app.translate('home.tutorialCount', session.progress.countTutorials());

@@ -1,6 +1,7 @@
 // Opens the sandbox or a tutorial. They share the sandbox cluster, unless the tutorial has its own.
 import type { App } from '../../context.ts';
 import { formatLeaveQuestion, hasUnsavedWork } from '../lab/start.ts';
+import { runOrAsk } from '../tutorial/conflict.ts';
 
 /** Opens the user's sandbox cluster, after confirmation if an unsolved lab is open. */
 export function openSandbox(
@@ -27,7 +28,7 @@ export const openTutorial = (app: App, id?: string): void =>
   openSandbox(
     app,
     () =>
-      app.busy(app.translate('app.opening'), () => {
+      runOrAsk(app, app.translate('app.opening'), () => {
         const { tutorial } = app.session;
         const wanted = tutorial.find(id);
         if (!wanted.hasOwnCluster && !tutorial.isPossible) throw new Error(app.translate('tutorial.impossible'));

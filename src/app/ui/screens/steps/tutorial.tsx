@@ -15,6 +15,7 @@ import { stripStyles } from '../../text/width.ts';
 import type { KeyPress } from '../../tty/keyboard.ts';
 import { whyAction } from '../lab/why.ts';
 import { finishTutorial } from '../results/tutorial.tsx';
+import { runOrAsk } from '../tutorial/conflict.ts';
 import { useStepPicture } from '../tutorial/picture.tsx';
 import {
   answerHelp,
@@ -46,7 +47,7 @@ function saveAnswers(app: App, id: string, answers: PredictionAnswers): void {
 
 /** Closes the terminals while `change` replaces the cluster. It returns false if the result is incomplete. */
 function reopenAfter(app: App, id: string, change: () => boolean): void {
-  app.busy(app.translate('steps.opening'), () => {
+  runOrAsk(app, app.translate('steps.opening'), () => {
     app.closeWork();
     try {
       if (!change()) app.showMessage(app.translate('tutorial.notRestored'));
@@ -124,6 +125,7 @@ function explainFailure(app: App, hasFailed: boolean): string | undefined {
 
 /** Shows the commands that restore anything the tutorial turned off, so that it does not surprise the user later. */
 function leaveTutorial(app: App, to: ScreenName, title: string): void {
+  app.session.tutorial.recordActivity();
   const lines = app.session.tutorial.repairs();
   app.navigate(to);
   if (lines.length === 0) return;
@@ -143,20 +145,22 @@ function listNavigation(app: App, { lab, steps, testOut }: OpenTutorial, started
   const { translations } = app.deps;
   const viewed = viewedPageOf(steps);
   const following = lab.steps[viewed];
-  const finish = (): void => {
+  const finish = (keepsObjects = false): void => {
     if (lab.hasOwnCluster) app.closeWork();
     const time = startedAt === undefined ? undefined : app.deps.now() - startedAt;
-    app.show(finishTutorial(app, { time, answers: readAnswers(app, lab.id) }));
+    app.show(finishTutorial(app, { time, answers: readAnswers(app, lab.id) }, keepsObjects));
     saveAnswers(app, lab.id, {});
     app.closeWork();
   };
   const next: Action = following
     ? { name: 'tutorial.next', params: { title: stepText(translations, { tutorial: lab, step: following }, 'title') } }
     : { name: 'tutorial.finish' };
+  const finishing = app.translate('tutorial.finishing');
+  const keep = { label: app.translate('tutorial.keepAndFinish'), run: () => app.busy(finishing, () => finish(true)) };
   const goOn = (): void =>
-    app.busy(app.translate(following ? 'steps.opening' : 'tutorial.finishing'), () =>
-      following ? tutorial.move(1) : finish(),
-    );
+    following
+      ? runOrAsk(app, app.translate('steps.opening'), () => tutorial.move(1))
+      : runOrAsk(app, finishing, finish, { other: keep });
   const leave = (to: ScreenName) => (): void =>
     app.busy('', () => leaveTutorial(app, to, tutorialText(translations, lab, 'title')));
   const previous: Action = {
@@ -291,6 +295,7 @@ export function tutorialScreen(app: App): AppScreen {
     leads: true,
     view: () => <TutorialScreen initial={open} terminals={terminals} startedAt={startedAt} />,
     listPages: () => app.session.pages.forTask(open.lab),
+    recordActivity: (activity) => app.session.tutorial.recordActivity(activity),
     close: () => terminals.tabs.close(),
   };
 }
