@@ -18,7 +18,7 @@ function createHome(): string {
   return home;
 }
 
-function type(home: string, line: string, profile = 'plain'): string {
+function type(home: string, line: string, profile: 'plain' | 'standard' = 'plain'): string {
   const lease = openLab(home, profile);
   return withLease(lease, () => runScript(lease.cluster, line).stdout);
 }

@@ -1,16 +1,17 @@
 // Tests which pauses between the events of an attempt count as work.
 import { expect, it } from 'vitest';
 import { listAbsences } from '#practice/review/absences.ts';
+import type { AttemptEvent } from '#practice/review/record.ts';
 
 const minute = 60_000;
-const key = (at) => ({ type: 'key', at: at * minute });
-const edit = (from, to) => [
+const key = (at: number): AttemptEvent => ({ type: 'key', at: at * minute });
+const edit = (from: number, to: number): AttemptEvent[] => [
   { type: 'start', step: 'a', kind: 'command', line: 'vim a', at: from * minute },
   { type: 'editor', step: 'a', from: from * minute, at: to * minute },
   { type: 'end', step: 'a', status: 0, at: to * minute },
 ];
 
-it.each([
+it.each<[string, AttemptEvent[], number, number]>([
   ['a key every three minutes', [key(3), key(6), key(9), key(12)], 13, 0],
   ['a pause after the last key', [key(3), key(20)], 21, 17],
   ['twelve minutes in an editor', edit(1, 13), 14, 0],

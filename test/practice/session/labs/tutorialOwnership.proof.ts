@@ -38,7 +38,7 @@ it('names an earlier Namespace before each action that would delete it, and dele
   type('kubectl create namespace accounting; kubectl create configmap my-course -n accounting');
   tutorial.enter('inspect');
 
-  for (const action of ['testOut', 'cancelTestOut', 'restoreStep', 'skipStep', 'finish'])
+  for (const action of ['testOut', 'cancelTestOut', 'restoreStep', 'skipStep', 'finish'] as const)
     expect(catchConflict(() => tutorial[action]()).names).toEqual(['Namespace accounting']);
   expect(type('kubectl get configmap my-course -n accounting -o name')).toBe('configmap/my-course\n');
   expect(tutorial.current().steps.page).toBe(1);
