@@ -113,7 +113,7 @@ it('the cluster sleeps ten minutes after the last command, and keeps running if 
   readAt(100);
   // Read-only commands also count as activity.
   for (const at of [109, 118, 127]) expect(readAt(at)).toEqual({ sim: { now: at * minute }, names: [] });
-  const slept = [`slept from ${137 * minute} until ${500 * minute}`];
+  const slept = [`slept from ${137.5 * minute} until ${500 * minute}`];
   expect(readAt(500)).toEqual({ sim: { now: 500 * minute }, names: slept });
   expect(readAt(200)).toEqual({ sim: { now: 500 * minute }, names: slept });
   expect(readAt(203)).toEqual({ sim: { now: 503 * minute }, names: slept });

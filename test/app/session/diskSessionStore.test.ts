@@ -96,8 +96,8 @@ it("moves the user's files aside when a lab starts again, and keeps those of ear
 it('ignores a file written after the deadline', () => {
   const store = opened();
   store.writeWorkDirectory('exam/01', { 'out/names.txt': 'web\n' });
-  utimesSync(join(store.directoryOf('exam/01'), 'out/names.txt'), 1_000, 1_000);
-  const until = [undefined, 1_000_000, 999_999].map((end) => store.readFile('exam/01', 'out/names.txt', end));
+  utimesSync(join(store.directoryOf('exam/01'), 'out/names.txt'), 4e9, 4e9);
+  const until = [undefined, 4e12, 4e12 - 1].map((end) => store.readFile('exam/01', 'out/names.txt', end));
   expect(until).toEqual(['web\n', 'web\n', undefined]);
 });
 
