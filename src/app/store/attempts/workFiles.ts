@@ -24,11 +24,13 @@ export const sizeOfFileVersions = (directory: string): number =>
 
 /**
  * Returns when a file in the working directory `root` was written or put into place. `mv` and `cp -p` keep the modification
- * time, but not the change time. That means nothing in a copy of the lab home, whose directories are older than their creation.
+ * time, but not the change time. That means nothing in a copy of the lab home, whose directories are older than their
+ * creation, or if the clock has been set back since.
  */
 export function readWriteTime(root: string, { mtimeMs, ctimeMs }: Stats): number {
   const directory = statSync(root);
-  return directory.birthtimeMs > directory.mtimeMs ? mtimeMs : Math.max(mtimeMs, ctimeMs);
+  const isUnreliable = directory.birthtimeMs > directory.mtimeMs || Math.floor(ctimeMs) > Date.now();
+  return isUnreliable ? mtimeMs : Math.max(mtimeMs, ctimeMs);
 }
 
 /** Lists regular files, those nearest to the top first. Symbolic links and hidden names are skipped. */
