@@ -1,5 +1,6 @@
 import type { Cluster } from '#cluster/index.ts';
 import type { UserTerminal } from '#practice/session/index.ts';
+import { generousLimits } from '#practice/terminal/scripts/driver.ts';
 import { runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
 
 /** Runs a line at a terminal and returns its output, completing waits immediately. */
@@ -8,6 +9,6 @@ export async function runLineForOutput(line: string, terminal: UserTerminal, clu
   const program = terminal.run(line, (text) => {
     screen += text;
   });
-  runInSimulatedTime(program, cluster);
+  runInSimulatedTime(program, cluster, {}, generousLimits);
   return screen;
 }

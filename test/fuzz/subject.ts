@@ -5,7 +5,7 @@ import type { KubectlFileSystem } from '#clients/kubectl/index.ts';
 import { run } from '#clients/kubectl/index.ts';
 import { Cluster } from '#cluster/index.ts';
 import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
-import { EndlessWait, runToCompletion } from '#practice/terminal/scripts/driver.ts';
+import { EndlessWait, generousLimits, runToCompletion } from '#practice/terminal/scripts/driver.ts';
 
 const createdAt = Date.parse('2026-03-02T10:00:00Z');
 /** The cluster is reset after this many commands, so that it does not grow with the number of runs. */
@@ -192,7 +192,7 @@ export class FuzzTarget {
       listen: () => ({ port: 0, error: 'bind: operation not permitted' }),
     };
     try {
-      outcome.status = runToCompletion(run(argv, environment), cluster, edge);
+      outcome.status = runToCompletion(run(argv, environment), cluster, edge, generousLimits);
     } catch (error) {
       if (!(error instanceof EndlessWait)) throw error;
       Object.assign(outcome, { status: 1, endless: true });

@@ -12,7 +12,7 @@ import { run as helm } from '#clients/helm/index.ts';
 import { run as kubectl } from '#clients/kubectl/index.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { download } from '#kubernetes/addons/published.ts';
-import { EndlessWait, runToCompletion } from '#practice/terminal/scripts/driver.ts';
+import { EndlessWait, generousLimits, runToCompletion } from '#practice/terminal/scripts/driver.ts';
 import type { WaitAnswers } from '#practice/terminal/scripts/unattended.ts';
 import { parseSimpleCommand, type SimpleCommand } from './words.ts';
 
@@ -164,7 +164,12 @@ export class SimulatedUser {
       now: () => cluster.now,
     };
     try {
-      return runToCompletion(programs[call.program as keyof typeof programs](call.argv, environment), cluster, edge);
+      return runToCompletion(
+        programs[call.program as keyof typeof programs](call.argv, environment),
+        cluster,
+        edge,
+        generousLimits,
+      );
     } catch (error) {
       call.err(`${error instanceof EndlessWait ? error.message : (error as Error).stack}\n`);
       return 124;

@@ -8,6 +8,7 @@ import { listNotices } from '#cluster/notices.ts';
 import { conditionNotMet } from '#practice/labs/checks/condition.ts';
 import { shortestSolution } from '#practice/labs/index.ts';
 import { prepareDrill } from '#practice/session/starts/setup.ts';
+import { generousLimits } from '#practice/terminal/scripts/driver.ts';
 import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
 import { createProofRuns } from '../practice/labs/learner.ts';
 import type { Task } from './catalog.ts';
@@ -23,7 +24,7 @@ function typeScript({ cluster }: ProofStart, script: string): string {
   };
   for (const line of script.match(/^.*<<'EOF'\n[\s\S]*?^EOF$|^.+$/gm) ?? []) {
     show(`${terminal.prompt}${line}\n`);
-    runInSimulatedTime(terminal.run(line, show), cluster);
+    runInSimulatedTime(terminal.run(line, show), cluster, {}, generousLimits);
   }
   return screen;
 }

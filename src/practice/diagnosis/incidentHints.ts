@@ -2,7 +2,6 @@
 
 import { openClusterCopy } from '#cluster/fork.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
-import { workHostOf } from '#cluster/state.ts';
 import { isPodTerminal } from '#kubernetes/apis/core/pod/phase.ts';
 import { withApi } from '../labs/incidents/health/observe.ts';
 import {
@@ -15,10 +14,8 @@ import {
 } from '../labs/index.ts';
 import { scoreLab } from '../runner/score.ts';
 import { runScriptOnHost } from '../runner/scripts/run.ts';
-import { candidateHome } from '../runner/userFiles.ts';
 import { createLabWorld } from '../runner/world.ts';
-import { EndlessWait } from '../terminal/scripts/driver.ts';
-import { runScript } from '../terminal/scripts/userScript.ts';
+import { tryScriptOnUserState } from '../terminal/scripts/userScript.ts';
 
 /** How long a repair that was just made may take to bring back the API server. */
 const apiRecoveryMs = 90_000;
@@ -28,7 +25,9 @@ const longestBackoffMs = 300_000;
 
 /** Returns the first fault in the order of diagnosis whose evidence is visible now. */
 export const findVisibleFault = (cluster: Cluster, { faults }: IncidentPlan, host = 'base'): PlannedFault | undefined =>
-  faults.find(({ evidence }) => matchesOutput(evidence, runScriptOnHost(cluster, host, evidence.run)));
+  faults.find(({ evidence }) =>
+    matchesOutput(evidence, runScriptOnHost(cluster, host, evidence.run, longestBackoffMs)),
+  );
 
 /** Events and evicted Pods keep the evidence of a fault after its repair. An open fault produces it again. */
 function deleteHistory(copy: Cluster): void {
@@ -65,17 +64,8 @@ export function listOpenFaults(cluster: Cluster, plan: IncidentPlan, host: strin
 }
 
 /** Returns false if the repair does not finish. */
-export function repairFault(state: ClusterState, { repair }: PlannedFault): boolean {
-  try {
-    runScript(new Cluster(state, false), repair, {
-      shells: [{ host: workHostOf(state).name, user: 'candidate', cwd: candidateHome }],
-    });
-    return true;
-  } catch (error) {
-    if (!(error instanceof EndlessWait)) throw error;
-    return false;
-  }
-}
+export const repairFault = (state: ClusterState, { repair }: PlannedFault): boolean =>
+  tryScriptOnUserState(new Cluster(state, false), repair);
 
 /** Returns the fault that a workaround hides: the one whose own repair removes the first finding of a failed check. */
 export function findHiddenFault(

@@ -15,7 +15,7 @@ import { resolveShellPath } from '#linux/shell/patterns.ts';
 import { getInputLog, type ObjectInput } from '../labs/checks/inputs.ts';
 import { kindOfResource } from '../labs/checks/target.ts';
 import type { LabCluster, LabCommandResult } from '../labs/index.ts';
-import { EndlessWait, runToCompletion } from '../terminal/scripts/driver.ts';
+import { EndlessWait, generousLimits, runToCompletion } from '../terminal/scripts/driver.ts';
 import type { ProgramClock } from '../terminal/scripts/process.ts';
 import type { WaitAnswers } from '../terminal/scripts/unattended.ts';
 import { createDisposableShell, runCheckScript, runScriptOnHost } from './scripts/run.ts';
@@ -152,7 +152,7 @@ export interface AdminConnection {
 
 /** Runs kubectl with access to these files and returns its exit status and output. */
 export function runKubectlAsAdmin(
-  { kubeconfig, connect, time, timeout, version }: AdminConnection,
+  { kubeconfig, connect, time, timeout = generousLimits.total, version }: AdminConnection,
   argv: readonly string[],
   files: Readonly<Record<string, string>>,
 ): LabCommandResult {

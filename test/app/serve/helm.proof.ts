@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createRealFileSystem } from '#app/run/files.ts';
 import { run } from '#clients/helm/index.ts';
-import { runToCompletion } from '#practice/terminal/scripts/driver.ts';
+import { generousLimits, runToCompletion } from '#practice/terminal/scripts/driver.ts';
 import { TestApiServer } from './fixture.ts';
 
 const programs = new Map<string, string>();
@@ -65,11 +65,16 @@ describe.skipIf(programs.size === 0)('helm', () => {
       connect: () => cluster.transport,
       now: () => cluster.now,
     };
-    runToCompletion(run(argv, environment), cluster, {
-      edit: () => ({ text: '', path: '' }),
-      input: () => '',
-      line: () => undefined,
-    });
+    runToCompletion(
+      run(argv, environment),
+      cluster,
+      {
+        edit: () => ({ text: '', path: '' }),
+        input: () => '',
+        line: () => undefined,
+      },
+      generousLimits,
+    );
     return screen;
   };
 

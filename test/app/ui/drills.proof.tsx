@@ -9,6 +9,7 @@ import { renderVerdict } from '#app/ui/text/drillFeedback.ts';
 import { drillGroups } from '#practice/labs/index.ts';
 import { DrillRunner } from '#practice/session/index.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
+import { generousLimits } from '#practice/terminal/scripts/driver.ts';
 import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { keys, openTestApp, pauseTyping } from './window.tsx';
@@ -30,7 +31,12 @@ async function openRound(columns: number, rows: number, name = 'scheduling', lan
     store.drillSlot.withCluster((cluster) => {
       const terminal = createTerminal(cluster);
       const program = terminal.script(line, { out: outlet.write, err: outlet.write });
-      runInSimulatedTime(recorded ? terminal.observer.log(recorded.effects, program) : program, cluster);
+      runInSimulatedTime(
+        recorded ? terminal.observer.log(recorded.effects, program) : program,
+        cluster,
+        {},
+        generousLimits,
+      );
     });
     const ignore = (): void => {};
     const done = Promise.resolve({ status: 0, unread: '' });

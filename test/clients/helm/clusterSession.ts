@@ -9,7 +9,7 @@ import { run as helm } from '#clients/helm/index.ts';
 import { type KubectlEnvironment, run as kubectl } from '#clients/kubectl/index.ts';
 import { Cluster } from '#cluster/index.ts';
 import { download } from '#kubernetes/addons/published.ts';
-import { runToCompletion } from '#practice/terminal/scripts/driver.ts';
+import { generousLimits, runToCompletion } from '#practice/terminal/scripts/driver.ts';
 import { currentRelease } from '#releases/index.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 
@@ -64,11 +64,16 @@ export class HelmTestSession {
       fetch: download,
       now: () => this.cluster.now,
     };
-    const status = runToCompletion(programs[name as keyof typeof programs](argv, environment), this.cluster, {
-      edit: () => ({ text: '', path: '' }),
-      input: () => '',
-      line: () => undefined,
-    });
+    const status = runToCompletion(
+      programs[name as keyof typeof programs](argv, environment),
+      this.cluster,
+      {
+        edit: () => ({ text: '', path: '' }),
+        input: () => '',
+        line: () => undefined,
+      },
+      generousLimits,
+    );
     return (status === 0 ? screen : `${screen}[${status}]\n`).replaceAll(this.home, '~');
   }
 }

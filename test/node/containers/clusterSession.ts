@@ -2,7 +2,7 @@
 
 import { type KubectlEnvironment, run } from '#clients/kubectl/index.ts';
 import { Cluster } from '#cluster/index.ts';
-import { runToCompletion } from '#practice/terminal/scripts/driver.ts';
+import { generousLimits, runToCompletion } from '#practice/terminal/scripts/driver.ts';
 import { currentRelease } from '#releases/index.ts';
 import { settledClusterState } from '../../initialClusters.ts';
 
@@ -66,11 +66,16 @@ export function createKubectlTerminal(): KubectlTestTerminal {
       if (next !== undefined) show(`${next}\n`);
       return next;
     };
-    const status = runToCompletion(run(wordsOf(line), environment), cluster, {
-      edit: () => ({ text: '', path: '' }),
-      input: () => lines.join('\n'),
-      line: answerLine,
-    });
+    const status = runToCompletion(
+      run(wordsOf(line), environment),
+      cluster,
+      {
+        edit: () => ({ text: '', path: '' }),
+        input: () => lines.join('\n'),
+        line: answerLine,
+      },
+      generousLimits,
+    );
     cluster.settle();
     return status === 0 ? screen : `${screen}[${status}]\n`;
   }

@@ -16,7 +16,7 @@ import { RecordedAttempt } from '#practice/session/review/grading.ts';
 import { type AttemptReview, AttemptReviews } from '#practice/session/review/index.ts';
 import { loadStateBefore } from '#practice/session/review/retry.ts';
 import { startRecording } from '#practice/session/review/start.ts';
-import { EndlessWait } from '#practice/terminal/scripts/driver.ts';
+import { EndlessWait, generousLimits } from '#practice/terminal/scripts/driver.ts';
 import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
 import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
 import { initialClusterState } from './learner.ts';
@@ -101,7 +101,7 @@ export function runRecorded(lab: Lab, { cluster, before }: ProofStart, script: s
       }),
     );
     try {
-      runInSimulatedTime(program, cluster);
+      runInSimulatedTime(program, cluster, {}, generousLimits);
     } catch (error) {
       if (mayHang && error instanceof EndlessWait) break;
       throw error;

@@ -18,7 +18,7 @@ import type { LabCluster, LabCommandResult, LabScript } from '../../labs/index.t
 import { createCommandEnvironment } from '../../terminal/commandEnvironment.ts';
 import { runWithFileWatch } from '../../terminal/hostFileWatcher.ts';
 import { loginOf } from '../../terminal/login.ts';
-import { EndlessWait, runScripts, runToCompletion } from '../../terminal/scripts/driver.ts';
+import { EndlessWait, generousLimits, runScripts, runToCompletion } from '../../terminal/scripts/driver.ts';
 import { ScriptProcess } from '../../terminal/scripts/process.ts';
 import { createScriptIo } from '../../terminal/scripts/unattended.ts';
 import { ScriptTrace } from './trace.ts';
@@ -104,8 +104,8 @@ export function runCheckScript(cluster: Cluster, script: LabScript, timeout: num
 }
 
 /** Runs a command line as root. It is stopped as soon as it waits without a deadline, or at the limit on work. */
-export function runScriptOnHost(cluster: Cluster, host: string, text: string): LabCommandResult {
-  const result = runCommandLine(cluster, host, text);
+export function runScriptOnHost(cluster: Cluster, host: string, text: string, total?: number): LabCommandResult {
+  const result = runCommandLine(cluster, host, text, total);
   if (hasHost(cluster, host)) cluster.touch(host);
   return result;
 }
@@ -126,7 +126,7 @@ export function createDisposableShell(cluster: Cluster, host: string): (text: st
 const hasHost = ({ state: { base, hosts } }: Cluster, host: string): boolean =>
   host === 'base' || [base, ...hosts].some(({ name }) => name === host);
 
-function runCommandLine(cluster: Cluster, host: string, text: string): LabCommandResult {
+function runCommandLine(cluster: Cluster, host: string, text: string, total = generousLimits.total): LabCommandResult {
   const result: LabCommandResult = { status: 255, stdout: '', stderr: '' };
   if (!hasHost(cluster, host)) return { ...result, stderr: `host ${host} not found` };
 
@@ -139,7 +139,12 @@ function runCommandLine(cluster: Cluster, host: string, text: string): LabComman
 
   const program = runWithFileWatch(() => cluster, shell.run(text, io));
   try {
-    result.status = runToCompletion(program, cluster, {}, { work, isOver: ({ wakesAt }) => !Number.isFinite(wakesAt) });
+    result.status = runToCompletion(
+      program,
+      cluster,
+      {},
+      { total, work, isOver: ({ wakesAt }) => !Number.isFinite(wakesAt) },
+    );
   } catch (error) {
     if (!(error instanceof EndlessWait)) throw error;
     result.givenUp = work.isSpent ? `the command exceeded ${scriptWorkLimit}` : 'the command never exits';

@@ -32,7 +32,8 @@ export function typeCommand(cluster: Cluster, terminal: UserTerminal, step: Tuto
   try {
     status = runInSimulatedTime(program, cluster, { editFile }, { total: timeoutMs });
     // In the app, a background job starts while the user types the next command.
-    if (terminal.hasBackground) runInSimulatedTime(terminal.script('sleep 1', { out: write, err: write }), cluster);
+    if (terminal.hasBackground)
+      runInSimulatedTime(terminal.script('sleep 1', { out: write, err: write }), cluster, {}, { total: timeoutMs });
   } catch (error) {
     if (!(error instanceof EndlessWait)) throw error;
     output += `The command ${error.message}.\n`;

@@ -14,9 +14,8 @@ import type { GradeSeries } from '../../review/slips.ts';
 import { buildTimeline, type Checkpoint, listCheckpoints, type Timeline } from '../../review/timeline.ts';
 import type { GradingProgress } from '../../review/types.ts';
 import { scoreLab } from '../../runner/score.ts';
-import { candidateHome, type WorkFileReader } from '../../runner/userFiles.ts';
-import { EndlessWait } from '../../terminal/scripts/driver.ts';
-import { runScript } from '../../terminal/scripts/userScript.ts';
+import type { WorkFileReader } from '../../runner/userFiles.ts';
+import { tryScriptOnUserState } from '../../terminal/scripts/userScript.ts';
 import { labForTask } from '../exams/hosts.ts';
 import type { SessionStore } from '../sessionStore.ts';
 
@@ -221,11 +220,7 @@ export class RecordedAttempt {
     const state = this.loadState(checkpoint);
     if (!state) return undefined;
     const cluster = new Cluster(state, false);
-    try {
-      runScript(cluster, script, { shells: [{ host: workHostOf(state).name, user: 'candidate', cwd: candidateHome }] });
-    } catch (error) {
-      if (!(error instanceof EndlessWait)) throw error;
-    }
+    tryScriptOnUserState(cluster, script);
     const files = givenFilesOf(this.lab);
     const score = scoreLab(this.lab, cluster, this.record.setup.before, (path) => files[path]);
     return { points: score.points, checks: listCheckGrades(this.lab, score) };

@@ -46,6 +46,6 @@ export const createCompletionRunner =
       connect,
       now: () => cluster.now,
     });
-    runToCompletion(invocation, cluster);
+    runToCompletion(invocation, cluster, {}, { total: 60_000 });
     return text;
   };

@@ -7,8 +7,8 @@ import type { WaitAnswers } from './unattended.ts';
 
 /** Times are in milliseconds on the scripts' clock. */
 export interface ScriptLimits {
-  /** Defaults to one day. */
-  total?: number | undefined;
+  /** A loop that waits in vain is simulated for all of it, so keep it short on a cluster that the user has changed. */
+  total: number;
   /** How long the scripts may all wait or repeat themselves. */
   withoutProgress?: number;
   /** What the scripts, and the cluster while they run, may compute. */
@@ -17,7 +17,8 @@ export interface ScriptLimits {
   isOver?(script: ScriptProcess): boolean;
 }
 
-const day = 24 * 3600_000;
+/** For a script that is proved to end, on the state for which it was written. */
+export const generousLimits: ScriptLimits = { total: 24 * 3600_000 };
 
 /** The limit that stopped a script. */
 export type ScriptLimit = 'total' | 'withoutProgress' | 'work';
@@ -29,7 +30,7 @@ export type ScriptLimit = 'total' | 'withoutProgress' | 'work';
 export function runScripts(
   clock: ProgramClock,
   scripts: readonly ScriptProcess[],
-  { total = day, withoutProgress = total, work, isOver }: ScriptLimits,
+  { total, withoutProgress = total, work, isOver }: ScriptLimits,
 ): ScriptLimit | undefined {
   const end = clock.now + total;
   for (let running = scripts; ;) {
@@ -58,8 +59,8 @@ export class EndlessWait extends Error {
 export function runToCompletion<Result>(
   program: DriverProgram<Result>,
   clock: ProgramClock,
-  answers: WaitAnswers = {},
-  limits: ScriptLimits = {},
+  answers: WaitAnswers,
+  limits: ScriptLimits,
 ): Result {
   const script = new ScriptProcess(clock, program, answers);
   runScripts(clock, [script], limits);
