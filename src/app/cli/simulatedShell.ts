@@ -1,7 +1,7 @@
-// Runs the simulated bash in the user's terminal, and prepares the next item while the user reads.
+// Runs the simulated bash in the user's terminal, and prepares the next item and an exam's report while the user reads.
 
 import { displayedTaskOf } from '#practice/session/exams/clock.ts';
-import type { SessionStore } from '#practice/session/index.ts';
+import { Session, type SessionStore } from '#practice/session/index.ts';
 import type { UpcomingItem } from '#practice/session/upcoming.ts';
 import { BackgroundRunner } from '../background/runner.ts';
 import { runInBackground } from '../cluster/background.ts';
@@ -28,13 +28,29 @@ function listUpcomingItems(store: SessionStore, drawnAt: number): UpcomingItem[]
   return [{ kind: 'recommended' }, { kind: 'today', position: 0, drawnAt }];
 }
 
+/** Each job saves its diagnosis with the record, where `exam report` finds it. That begins at the other end. */
+function diagnoseLastExam(store: SessionStore, runner: BackgroundRunner): void {
+  const { exam, reviews } = new Session(store);
+  const report = exam.report();
+  for (const task of report.tasks.toReversed()) {
+    const job = reviews.openExamDiagnoses({ ...report, tasks: [task] }).nextJob();
+    // The report repeats a job that has failed.
+    if (job) runner.runReviewJob(job).catch(() => {});
+  }
+}
+
 /** Returns a function that stops it. */
 function prepareAhead(store: SessionStore, shell: FollowingShell): () => void {
   const runner = new BackgroundRunner(store);
   const drawnAt = Date.now();
+  let examCount = store.readProgress().exams.length;
   const timer = setInterval(() => {
     try {
-      if (monotonicNow() - shell.lastUsedAt < maxIdleTime) runner.prepare(listUpcomingItems(store, drawnAt));
+      if (monotonicNow() - shell.lastUsedAt >= maxIdleTime) return;
+      const before = examCount;
+      examCount = store.readProgress().exams.length;
+      if (examCount > before) diagnoseLastExam(store, runner);
+      runner.prepare(listUpcomingItems(store, drawnAt));
     } catch {
       // This is not a user request, so the next command reports the error.
     }
