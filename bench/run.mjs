@@ -25,6 +25,7 @@ import {
 } from './commands.mjs';
 import { controlPlane } from './controlPlane.mjs';
 import { firstStart } from './firstStart.mjs';
+import { help } from './help.mjs';
 import { idle, progress } from './idle.mjs';
 import { memory } from './memory.mjs';
 import { realKubectl, serve } from './serve.mjs';
@@ -66,6 +67,7 @@ const scenarios = {
   'next-exam-task': nextExamTask,
   review,
   tick,
+  help,
   memory,
   idle,
   progress,

@@ -1,6 +1,7 @@
 // The messages between the app and its background process. All of them are plain JSON.
 import type { RunningExam, UserProgress } from '#practice/progress/index.ts';
 import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
+import type { HelpJob, PreparedHelp } from '#practice/session/ticks/helpJob.ts';
 import type { TickJob, TickJobResult } from '#practice/session/ticks/job.ts';
 import type { UpcomingItem } from '#practice/session/upcoming.ts';
 import { packCluster, unpackCluster } from '../store/pack.ts';
@@ -22,11 +23,16 @@ interface TickMessage extends Omit<TickJob, 'state'> {
   state: readonly string[];
 }
 
-export type JobMessage = PreparationMessage | ReviewMessage | TickMessage;
+export interface HelpMessage extends Omit<HelpJob, 'state'> {
+  state: readonly string[];
+}
+
+export type JobMessage = PreparationMessage | ReviewMessage | TickMessage | HelpMessage;
 
 /** The reply to each job. It has no result if the job has failed. */
 export interface JobReply {
   result?: ReviewJobResult & TickJobResult;
+  help?: PreparedHelp;
   /** The milliseconds after which a prepared item must be renewed. Absent if it does not expire. */
   renewAfter?: number;
 }
@@ -34,6 +40,10 @@ export interface JobReply {
 export const encodeTickJob = (job: TickJob): TickMessage => ({ ...job, state: packCluster(job.state) });
 
 export const decodeTickJob = (job: TickMessage): TickJob => ({ ...job, state: unpackCluster(job.state) });
+
+export const encodeHelpJob = (job: HelpJob): HelpMessage => ({ ...job, state: packCluster(job.state) });
+
+export const decodeHelpJob = (job: HelpMessage): HelpJob => ({ ...job, state: unpackCluster(job.state) });
 
 export const encodeReviewJob = ({ snapshot: { eventCount, live }, ...job }: ReviewJob): ReviewMessage => ({
   ...job,

@@ -5,12 +5,13 @@ import { constants, setPriority } from 'node:os';
 import { join } from 'node:path';
 import type { SessionStore } from '#practice/session/index.ts';
 import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
+import type { HelpJob, PreparedHelp } from '#practice/session/ticks/helpJob.ts';
 import type { TickJob, TickJobResult } from '#practice/session/ticks/job.ts';
 import { summarizePlanInputs, type UpcomingItem } from '#practice/session/upcoming.ts';
 import { packageDirectory } from '../content/packageFolder.ts';
 import { frugalAllocatorVariables } from '../system/memory.ts';
 import { monotonicNow } from '../system/sleep.ts';
-import { encodeReviewJob, encodeTickJob, type JobMessage, type JobReply } from './messages.ts';
+import { encodeHelpJob, encodeReviewJob, encodeTickJob, type JobMessage, type JobReply } from './messages.ts';
 
 /** A process that keeps dying, for example for lack of memory, is not started again after this many times. */
 const maxCrashes = 3;
@@ -91,6 +92,15 @@ export class BackgroundRunner {
         createMessage: () => encodeReviewJob(job),
         finish: ({ result }) => (result ? resolve(result) : reject(new Error('the background job failed'))),
       });
+      this.scheduleNext();
+    });
+  }
+
+  /** Serializes the cluster at once. Precedes all other jobs. The result is undefined if the job is obsolete or has failed. */
+  runHelpJob(job: HelpJob): Promise<PreparedHelp | undefined> {
+    const message = encodeHelpJob(job);
+    return new Promise((resolve) => {
+      this.reviewJobs.unshift({ createMessage: () => message, finish: ({ help }) => resolve(help) });
       this.scheduleNext();
     });
   }

@@ -3,16 +3,25 @@ import { WorkBudget, withCancellation } from '#lib/sim/index.ts';
 import { listOfferedLabs } from '#practice/progress/index.ts';
 import type { SessionStore } from '#practice/session/index.ts';
 import { runReviewJob } from '#practice/session/review/index.ts';
+import { runHelpJob } from '#practice/session/ticks/helpJob.ts';
+import { AttemptTicks } from '#practice/session/ticks/index.ts';
 import { runTickJob } from '#practice/session/ticks/job.ts';
 import { prepareUpcomingItem } from '#practice/session/upcoming.ts';
 import { readLabs } from '../content/labs.ts';
 import { createDiskSessionStore } from '../session/diskSessionStore.ts';
 import { releaseMemory } from '../system/memory.ts';
 import { monotonicNow } from '../system/sleep.ts';
-import { decodeReviewJob, decodeTickJob, type JobMessage, type JobReply, type PreparationMessage } from './messages.ts';
+import {
+  decodeHelpJob,
+  decodeReviewJob,
+  decodeTickJob,
+  type JobMessage,
+  type JobReply,
+  type PreparationMessage,
+} from './messages.ts';
 
-/** How often a job checks that the app is alive, in milliseconds. */
-const checkInterval = 20;
+/** How often a job checks that the app is alive and still needs it, in milliseconds. */
+const checkInterval = 50;
 
 /** Jobs come in bursts. The milliseconds after which one is over. */
 const burstPause = 1500;
@@ -26,10 +35,18 @@ const withSentProgress = (store: SessionStore, { progress, exam }: PreparationMe
 
 function runJob(store: SessionStore, message: JobMessage): JobReply {
   if ('goal' in message) return { result: runTickJob(store, decodeTickJob(message)) };
+  if ('version' in message) return { help: runHelpJob(store, decodeHelpJob(message)) };
   if (!('item' in message)) return { result: runReviewJob(store, decodeReviewJob(message)) };
   store.prepareSandbox?.();
   const renewAfter = prepareUpcomingItem(withSentProgress(store, message), message.item);
   return { result: {}, ...(Number.isFinite(renewAfter) && { renewAfter }) };
+}
+
+/** Returns a function that reports whether the user has changed the work for which help is being prepared. */
+function watchForObsolescence(store: SessionStore, message: JobMessage): () => boolean {
+  if (!('version' in message)) return () => false;
+  const ticks = new AttemptTicks(store, message.attempt, message.lab);
+  return () => ticks.readChanges()?.version !== message.version;
 }
 
 /** bin/start.js updates the cache only a few times, so call this only after a job that has run the simulator. */
@@ -41,18 +58,22 @@ export function serveBackgroundJobs(app: number): void {
   let nextCheck = 0;
   // A killed app cannot stop this process, and a job blocks the event that reports the closed channel. On Windows, the
   // parent's ID stays the same, but the system kills the child.
-  const exitIfOrphaned = (): boolean => {
+  const shouldCancel = (isObsolete = (): boolean => false): boolean => {
     if (monotonicNow() < nextCheck) return false;
     if (process.ppid !== app) process.exit();
     nextCheck = monotonicNow() + checkInterval;
-    return false;
+    return isObsolete();
   };
   const tryJob = (message: JobMessage): JobReply => {
     try {
-      exitIfOrphaned();
+      shouldCancel();
       const opened = store ?? createDiskSessionStore();
       store = opened;
-      return withCancellation(exitIfOrphaned, () => runJob(opened, message));
+      const isObsolete = watchForObsolescence(opened, message);
+      return withCancellation(
+        () => shouldCancel(isObsolete),
+        () => runJob(opened, message),
+      );
     } catch {
       // The app reports the error if the user opens the item.
       return {};

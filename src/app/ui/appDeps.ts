@@ -91,7 +91,7 @@ export type AppClusterObserver = Pick<LookingOn, 'cluster' | 'watch' | 'close' |
 export interface AppDeps {
   session: Session;
   /** Does slow work in another process. */
-  background: Pick<BackgroundRunner, 'prepare' | 'runReviewJob' | 'runTickJob' | 'wake' | 'stop'>;
+  background: Pick<BackgroundRunner, 'prepare' | 'runReviewJob' | 'runTickJob' | 'runHelpJob' | 'wake' | 'stop'>;
   /** While the app is idle, it leaves the cluster alone, as if it were closed. */
   setIdle(isIdle: boolean): void;
   /** Brings the cluster up to date, and handles keys meanwhile. */

@@ -12,6 +12,7 @@ import { DrillRunner } from './drills/index.ts';
 import { ExamRunner } from './exams/index.ts';
 import { toRepairedTask } from './exams/repairs.ts';
 import { FinalChecks } from './finalChecks/index.ts';
+import type { KnownHelp } from './hints/choose.ts';
 import { classifyAttempt, hasUnsavedWork } from './labs/attemptKinds.ts';
 import { enterLab, enterTest, refuseHelp, refuseInExam, refuseWhenBusy } from './labs/enter.ts';
 import type { LabSummary } from './labs/filter.ts';
@@ -236,9 +237,9 @@ export class Session {
   }
 
   /** Reveals the next hint, or repeats the last one if all have been shown. */
-  hint(words: Translations | undefined = this.store.translations?.()): RevealedHint {
+  hint(words: Translations | undefined = this.store.translations?.(), known?: KnownHelp): RevealedHint {
     refuseHelp(this.store, 'hint');
-    return revealHint(this.store, this.reviews, () => this.opened().lab, words);
+    return revealHint(this.store, this.reviews, () => this.opened().lab, words, known);
   }
 
   /** Returns the bash script that solves the lab and its explanation in Markdown. */

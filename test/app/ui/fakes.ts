@@ -287,6 +287,7 @@ export function fakeMachine(): AppDeps & {
       prepare() {},
       runReviewJob: () => Promise.reject(new Error('there is no process')),
       runTickJob: async () => ({}),
+      runHelpJob: async () => undefined,
       stop() {},
     },
     catchUp: async () => {},

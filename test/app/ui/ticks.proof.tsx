@@ -2,9 +2,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { decodeTickJob, encodeTickJob } from '#app/background/messages.ts';
+import { decodeHelpJob, decodeTickJob, encodeHelpJob, encodeTickJob } from '#app/background/messages.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import { enterTest } from '#practice/session/labs/enter.ts';
+import { runHelpJob } from '#practice/session/ticks/helpJob.ts';
 import { runTickJob } from '#practice/session/ticks/job.ts';
 import { waitUntil } from '../../until.ts';
 import { AttemptFixture } from '../store/attempts/fixture.ts';
@@ -55,6 +56,22 @@ const itemized: Lab = {
 const throughJson = <Value,>(value: Value): Value => JSON.parse(JSON.stringify(value));
 
 const refuseLock = (): never => expect.unreachable('a job must not take a lock');
+
+/** Runs the jobs that prepare help, which other tests leave to the app. */
+function runHelpJobs({ deps, fixture }: Awaited<ReturnType<typeof openLab>>) {
+  const help = { started: 0, ended: 0, isHeld: false };
+  deps.background.runHelpJob = async (job) => {
+    const message = throughJson(encodeHelpJob(job));
+    help.started += 1;
+    await waitUntil(() => !help.isHeld);
+
+    const lockless = { ...fixture.store, readProgress: refuseLock, withCluster: refuseLock };
+    const prepared = throughJson(runHelpJob(lockless, decodeHelpJob(message)));
+    help.ended += 1;
+    return prepared;
+  };
+  return help;
+}
 
 async function openLab(lab = itemized, isTest = false) {
   const fixture = new AttemptFixture([lab, reviewLabs[1] as Lab]);
@@ -358,14 +375,17 @@ describe('a check', () => {
   });
 
   it('takes a failing grade only while it is recent', async () => {
-    const { run, fixture, type, frame, listReused } = await openCountingLab();
+    const { run, fixture, type, frame, jobs, listReused } = await openCountingLab();
     await run(create('small'));
+    jobs.goals = [];
     await type(keys.f2);
     expect(frame()).toMatch(/Found +small/);
+    expect(jobs.goals).toEqual([]);
 
     fixture.wait(20);
     await type(keys.f2);
-    expect(listReused()).toEqual([true, false]);
+    await waitUntil(() => listReused().length === 2);
+    expect([jobs.goals, listReused()]).toEqual([['score'], [true, true]]);
   });
 
   it('waits for the running job, however long it takes', async () => {
@@ -394,5 +414,55 @@ describe('a check', () => {
     await type(keys.f2);
     await running;
     expect(listReused()).toEqual([false, false]);
+  });
+});
+
+describe('prepared help', () => {
+  it('is prepared once after a pause, and saved only when the user asks', async () => {
+    const lab = await openLab();
+    const help = runHelpJobs(lab);
+    const readSaved = () => lab.fixture.store.attempts?.readDiagnosis(1)?.diagnosis?.kind;
+    await lab.run(create('small'));
+    expect(help.started).toBe(0);
+
+    await lab.wait(4);
+    await waitUntil(() => help.ended === 1);
+    await lab.wait();
+    expect([help.started, readSaved()]).toEqual([1, undefined]);
+
+    lab.deps.background.runReviewJob = () => expect.unreachable('the diagnosis is known');
+    await lab.type(keys.f2);
+    expect([lab.panel(), help.started, readSaved()]).toEqual(['Check', 1, 'mistake']);
+    expect(lab.frame()).toContain('small');
+  });
+
+  it('lets the user type while a hint is computed', async () => {
+    const lab = await openLab();
+    const help = runHelpJobs(lab);
+    await lab.run(create('small'));
+    help.isHeld = true;
+    await lab.type(keys.f3, 'echo typed$((1 + 1))\r');
+    await waitUntil(() => lab.frame().includes('typed2'));
+    expect(lab.frame()).toContain('Looking for a hint...');
+
+    help.isHeld = false;
+    await waitUntil(() => lab.session.opened().hintsShown.length === 1);
+    await waitForStableFrame();
+    expect([lab.panel(), lab.frame().includes('Looking for')]).toEqual(['Hint', false]);
+  });
+
+  it('counts no hint if the user changes the work while it is computed', async () => {
+    const lab = await openLab();
+    const help = runHelpJobs(lab);
+    await lab.run(create('small'));
+    help.isHeld = true;
+    await lab.type(keys.f3);
+    await waitUntil(() => lab.panel() === 'Hint');
+    await lab.run(resize('large'));
+
+    help.isHeld = false;
+    await waitUntil(() => help.ended > 0);
+    await lab.wait();
+    expect([lab.panel(), lab.session.opened().hintsShown]).toEqual([undefined, []]);
   });
 });

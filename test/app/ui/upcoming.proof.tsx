@@ -13,6 +13,7 @@ function openApp() {
       items = requested;
     },
     runTickJob: async () => ({}),
+    runHelpJob: async () => undefined,
     runReviewJob: () => Promise.reject(new Error('there is no process')),
     stop: vi.fn(),
   };

@@ -7,7 +7,7 @@ import { runCancelable } from '#lib/sim/index.ts';
 import { isSymptomAspect } from '../../labs/incidents/health/examination.ts';
 import { type CheckResult, isCrossed, type Lab, type PlannedFault } from '../../labs/index.ts';
 import { namespaceFlag, sentence, step } from '../../why/steps.ts';
-import type { Chain, Sentence } from '../../why/types.ts';
+import type { Cause, Chain, Sentence } from '../../why/types.ts';
 import { findOpenFault, repairFault } from '../incidentHints.ts';
 import { hasValue } from '../words.ts';
 import { mayHaveCause } from './awaited.ts';
@@ -108,9 +108,18 @@ export function findFailureChain(
   return { ...chain, steps: chain.steps.map((link) => ({ ...link, host: link.host === 'base' ? base : link.host })) };
 }
 
-/** Several faults can have the same symptom. A chain has reached this one if its repair removes the chain's cause. */
-export const reachesFault = (state: ClusterState, { cause }: Chain, fault: PlannedFault): boolean =>
+export interface RepairTrial {
+  /** The repair removes the chain's cause. */
+  isReached: boolean;
+  /** The cause that remains, if the repair waits in vain. */
+  obstacle?: Cause | undefined;
+}
+
+/** Several faults can have the same symptom, so only a fault's repair shows whether a chain has reached it. */
+export const tryRepair = (state: ClusterState, { cause }: Pick<Chain, 'cause'>, fault: PlannedFault): RepairTrial =>
   runCancelable(() => {
     const copy = copyCluster(state).state;
-    return repairFault(copy, fault) && !deepEqual(followSymptom(copy, fault.symptom).cause?.where, cause?.where);
+    const hasEnded = repairFault(copy, fault);
+    const remaining = followSymptom(copy, fault.symptom).cause;
+    return { isReached: !deepEqual(remaining?.where, cause?.where), obstacle: hasEnded ? undefined : remaining };
   });

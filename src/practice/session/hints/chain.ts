@@ -1,17 +1,15 @@
 // Presents a chain of `why` as the parts of hints, and as a line of the review.
 
 import { workHostOf } from '#cluster/state.ts';
+import { deepEqual } from '#lib/json.ts';
 import { formatPhrases } from '../../diagnosis/phrases.ts';
 import type { Diagnosis } from '../../diagnosis/types.ts';
-import { findFailureChain } from '../../diagnosis/why/failure.ts';
 import type { Translations } from '../../i18n/index.ts';
 import { formatCause, formatFullSentence, formatSentence, formatWhere } from '../../why/format.ts';
-import type { Chain, Step } from '../../why/types.ts';
+import type { Chain } from '../../why/types.ts';
+import { type HintLink, searchChain } from './searches.ts';
 import { escapeText, fence, joinParagraphs } from './text.ts';
 import type { Hint, HintContext } from './types.ts';
-
-/** A saved chain has no evidence. */
-type HintLink = Omit<Step, 'evidence'> & Partial<Pick<Step, 'evidence'>>;
 
 export interface ChainHints {
   key: string;
@@ -34,7 +32,7 @@ export function describeChain(
 ): ChainHints {
   const key = JSON.stringify(cause?.where.map((place) => ('text' in place ? place.text.key : place)));
   const steps = all.filter(({ isHealthy }) => !isHealthy);
-  const [first, ...later] = steps.filter(({ text }) => text !== cause?.text);
+  const [first, ...later] = steps.filter(({ text }) => !deepEqual(text, cause?.text));
   const last = steps.at(-1);
 
   const say = ({ text }: HintLink): string => escapeText(formatFullSentence(text, words));
@@ -67,11 +65,10 @@ export function describeChain(
 }
 
 /** Slow. Returns undefined unless the chain reaches a cause. */
-export const findChainHints = ({ lab, results, words, withState }: HintContext): ChainHints | undefined =>
-  withState((state) => {
-    const chain = findFailureChain(state, lab, results);
-    return chain && describeChain(chain, workHostOf(state).name, words);
-  });
+export function findChainHints(context: HintContext): ChainHints | undefined {
+  const chain = searchChain(context);
+  return chain && describeChain(chain, context.withState(workHostOf).name, context.words);
+}
 
 /** What `why` has shown, as Markdown for the review: the diagnosis, and the cause or else the last link. */
 export function summarizeWhy(

@@ -1,7 +1,7 @@
 // Grades and diagnoses the open lab, and chooses the source of its hints.
 import { hidesCauseOf, hidesFault } from '../../diagnosis/hidden.ts';
 import type { Translations } from '../../i18n/index.ts';
-import { isCrossed, type Lab } from '../../labs/index.ts';
+import { type CheckResult, isCrossed, type Lab } from '../../labs/index.ts';
 import type { Opened } from '../../progress/index.ts';
 import { gradeOpenLab } from '../labs/grading.ts';
 import type { AttemptReviews } from '../review/index.ts';
@@ -12,7 +12,7 @@ import { followHiddenFault, repairedSteps } from './sources/hiddenFault.ts';
 import { followIncident, followOpenFault } from './sources/incident.ts';
 import { followOwnWork } from './sources/ownWork.ts';
 import { followOpenItems, followWrittenHints } from './sources/task.ts';
-import type { HintContext, HintSeries, HintSteps, TaskContext } from './types.ts';
+import type { HintContext, HintSearches, HintSeries, HintSteps, TaskContext } from './types.ts';
 
 /** The user's own work comes before the task's fault. Returns undefined if a step's own hints apply. */
 export function findHintSteps(context: HintContext): HintSteps | undefined {
@@ -30,6 +30,16 @@ export type HintReviews = Pick<
   'mayHaveStarted' | 'diagnoseOpenLab' | 'isChecked' | 'loadOpenStart' | 'findStandingChanges'
 >;
 
+/** What another process has found out about the present state. */
+export interface KnownHelp {
+  results: readonly CheckResult[];
+  searches?: HintSearches | undefined;
+}
+
+/** The cause of a lab's fault is found from its failed checks. An incident has its symptom instead. */
+export const needsGrade = (lab: Lab, mayHaveStarted: boolean): boolean =>
+  mayHaveStarted || (hidesFault(lab) && !lab.incident);
+
 /** Without `words`, and on a real cluster, the hints do not follow the user's work. Returns undefined for those of a step. */
 export function chooseHints(
   store: SessionStore,
@@ -37,12 +47,14 @@ export function chooseHints(
   lab: Lab,
   opened: Opened,
   words: Translations | undefined,
+  known?: KnownHelp,
 ): HintSeries | undefined {
   const task: TaskContext = {
     lab,
     opened,
     results: [],
     pages: store.pages(),
+    searches: known?.searches,
     withState: (use) => store.withCluster(({ state }) => use(state)),
   };
   if (!words || opened.real) {
@@ -51,9 +63,7 @@ export function chooseHints(
   }
 
   const mayHaveStarted = lab.steps !== undefined || reviews.mayHaveStarted();
-  // The cause of a lab's fault is found from its failed checks. An incident has its symptom instead.
-  const isGraded = mayHaveStarted || (hidesFault(lab) && !lab.incident);
-  const { results = [] } = isGraded ? gradeOpenLab(store, lab, opened) : {};
+  const { results = [] } = needsGrade(lab, mayHaveStarted) ? (known ?? gradeOpenLab(store, lab, opened)) : {};
   const { diagnosis, hasStarted = false } = mayHaveStarted ? reviews.diagnoseOpenLab(results) : {};
 
   const context: HintContext = {

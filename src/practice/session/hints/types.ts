@@ -61,6 +61,9 @@ export interface HintSteps {
   isSlip?: boolean;
 }
 
+/** By the name of the search. Plain JSON. */
+export type HintSearches = Record<string, { found?: unknown }>;
+
 /** What is known without grading. */
 export interface TaskContext {
   lab: Lab;
@@ -70,6 +73,8 @@ export interface TaskContext {
   pages: readonly DocsPage[];
   /** Holds the cluster's lock, which `loadStart` takes too. */
   withState<Result>(use: (state: ClusterState) => Result): Result;
+  /** The results of the slow searches in this state, which `recall` reads and extends. */
+  searches?: HintSearches | undefined;
 }
 
 export interface HintContext extends TaskContext {

@@ -3,7 +3,7 @@
 import type { Translations } from '../../i18n/index.ts';
 import { explainLab, type Lab } from '../../labs/index.ts';
 import type { Opened } from '../../progress/index.ts';
-import { chooseHints } from '../hints/choose.ts';
+import { chooseHints, type KnownHelp } from '../hints/choose.ts';
 import { findNextHint } from '../hints/order.ts';
 import { listWrittenHints } from '../hints/sources/task.ts';
 import { formatHint } from '../hints/text.ts';
@@ -102,11 +102,12 @@ export function revealHint(
   reviews: AttemptReviews,
   readOpenLab: () => Lab,
   words: Translations | undefined,
+  known?: KnownHelp,
 ): RevealedHint {
   // This is read first, so that the hint is discarded if another window opens another lab or step during the search.
   const opened = store.readProgress().opened as Opened;
   const lab = readOpenLab();
-  const series = chooseHints(store, reviews, lab, opened, words);
+  const series = chooseHints(store, reviews, lab, opened, words, known);
   return store.transact(() => {
     if (!isStillAt(store, opened))
       throw new SessionError('Another window has changed the task. Run `cka-lab hint` again.');

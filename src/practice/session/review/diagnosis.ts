@@ -219,6 +219,17 @@ export const findStandingChangesOf = (store: SessionStore, attempt: RecordedAtte
     return task && state && findStandingChanges(task, { steps: listStepsFromStart(store, attempt, state), state });
   });
 
+/** Like `diagnoseAttempt`, but saves nothing, because a saved diagnosis is one that the user has asked for. */
+export const previewDiagnosis = (
+  store: SessionStore,
+  attempt: RecordedAttempt,
+  results: readonly CheckResult[],
+): SavedDiagnosis =>
+  readDiagnosis(store, attempt, results) ?? {
+    ...diagnoseRecord(store, attempt, results, optionsOfBudget(maxDiagnosisWork.patient)),
+    key: keyOf(attempt, results),
+  };
+
 /** Slow, unless the result is saved. */
 export function diagnoseAttempt(
   store: SessionStore,

@@ -3,11 +3,12 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { Diagnosis } from '../../diagnosis/types.ts';
 import type { Lab, LabScore } from '../../labs/index.ts';
 import type { Opened } from '../../progress/index.ts';
-import type { AttemptEvent } from '../../review/record.ts';
+import type { AttemptEvent, SavedDiagnosis } from '../../review/record.ts';
 import { recordCheck } from '../labs/grading.ts';
 import { recordScore } from '../labs/results.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { summarizeChanges, type WorkChanges } from './changes.ts';
+import type { HelpJob } from './helpJob.ts';
 import type { TickJob } from './job.ts';
 
 /** Belongs to one attempt, and does nothing once another has replaced it. */
@@ -60,6 +61,28 @@ export class AttemptTicks {
     return store.withCluster(({ state }) =>
       state.attempt?.id === attempt ? send({ attempt, goal, state }) : undefined,
     );
+  }
+
+  /** Like `sendJob`. Returns undefined if the work no longer has the version of the results. */
+  sendHelpJob<Result>(
+    about: Pick<HelpJob, 'version' | 'results' | 'diagnosis'>,
+    send: (job: HelpJob) => Result,
+  ): Result | undefined {
+    const { store, lab } = this;
+    return this.sendJob('score', ({ attempt, state }) => {
+      store.attempts?.recordFiles(attempt, lab.id);
+      const isCurrent = this.readChanges()?.version === about.version;
+      return isCurrent
+        ? send({ ...about, attempt, lab, state, eventCount: this.journal?.events?.length ?? 0 })
+        : undefined;
+    });
+  }
+
+  /** Call when the user asks for help. A diagnosis for another state is ignored when it is read. */
+  adoptDiagnosis(diagnosis: SavedDiagnosis): void {
+    const { attempts } = this.store;
+    const saved = attempts?.readDiagnosis(this.attempt);
+    if (saved?.key !== diagnosis.key || saved.isQuick) attempts?.saveDiagnosis(this.attempt, diagnosis);
   }
 
   /** A missing tick reveals a slip that no check then proves, so the attempt is no evidence that a slip is gone. */

@@ -98,6 +98,7 @@ export class Computer {
         stop() {},
         wake: () => {},
         runReviewJob: () => new Promise(() => {}),
+        runHelpJob: async () => undefined,
         runTickJob: async (job) =>
           job.goal === 'recovery' ? {} : runTickJob(this.store, decodeTickJob(throughJson(encodeTickJob(job)))),
       },

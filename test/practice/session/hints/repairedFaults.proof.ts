@@ -3,10 +3,12 @@ import { expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { copyClusterState } from '#cluster/copy.ts';
+import { WorkBudget } from '#lib/sim/index.ts';
 import { repairFault } from '#practice/diagnosis/incidentHints.ts';
 import { findFailureChain } from '#practice/diagnosis/why/failure.ts';
 import { describeOpenFaults } from '#practice/session/exams/openFaults.ts';
 import { describeChain } from '#practice/session/hints/chain.ts';
+import { readIncidentHints, runRepair } from '../../labs/incidents/help.ts';
 import { createIncident, createIncidentWith, getFault, prepareIncident } from '../../labs/incidents/proof.ts';
 
 it('counts the lost points against the skills of the fault that is still open', () => {
@@ -38,4 +40,17 @@ it('names no object that only the test of a symptom creates', () => {
 
   expect(`${way?.text}\n${cause.text}`).toMatch(/kube-proxy/);
   expect(`${way?.text}\n${cause.text}`).not.toMatch(/test-(server|client)/);
+});
+
+it('gives up a repair that waits in vain, and names what blocks it', () => {
+  const faults = ['apiserver-flag', 'service-target-port'].map(getFault);
+  const lab = createIncident({ level: 2, seed: 1 }, { ...readIncidentCatalog(), faults });
+  const start = prepareIncident(lab);
+  const { state } = runRepair(start, 'ssh controlplane sudo mv /etc/kubernetes/manifests/etcd.yaml /tmp/');
+  const budget = new WorkBudget(1_000_000);
+
+  expect(readIncidentHints(lab, { ...start, state }).hints.join('\n')).toMatch(
+    /^The manifest of etcd is missing from \/etc\/kubernetes\/manifests\. There is one at \/tmp\/etcd\.yaml/,
+  );
+  expect(budget.isSpent).toBe(false);
 });

@@ -21,8 +21,6 @@ interface Grade {
   version: string;
   /** The cluster's time in the graded state. */
   at: Instant;
-  /** Settles when `score` is set, or when the job has failed. */
-  done: Promise<unknown>;
   score?: LabScore | undefined;
 }
 
@@ -43,6 +41,8 @@ export class LiveGrader {
   private gradedAt = 0;
   private isRunning = false;
   private isClosed = false;
+  /** Called when the newest state has its grade, or cannot be graded. */
+  private waiting: (() => void)[] = [];
 
   /** `ticks` is undefined if the attempt is not recorded. */
   constructor(
@@ -72,22 +72,34 @@ export class LiveGrader {
     if (this.isDue && !this.isRunning) void this.gradeWhileDue();
   }
 
-  /** Returns the job that is grading the present state, which a check should wait for. */
-  findRunningGrade(): Promise<unknown> | undefined {
+  /** Has the present state graded, unless its grade is current. Returns what a check or a hint should wait for. */
+  requestGrade(): Promise<unknown> | undefined {
+    const changes = this.readChanges();
     const grade = this.findCurrentGrade();
-    if (!grade || grade.score) return undefined;
+    if (!changes || changes.isChanging) return undefined;
+    if (grade?.score && this.latest?.changes?.version === changes.version) return undefined;
 
-    // The check is about the moment at which the user has asked for it, so the wait does not make the grade old.
-    const { now } = this.app.deps;
-    const askedAt = now();
-    return grade.done.then(() => {
-      grade.at += now() - askedAt;
-    });
+    const graded = new Promise<void>((resolve) => this.waiting.push(resolve));
+    this.isDue ||= !grade || !this.isRunning;
+    if (!this.isRunning) void this.gradeWhileDue();
+    return graded;
+  }
+
+  /** The answer is about the moment at which the user has asked for it, so the wait for `jobs` does not make the grade old. */
+  async keepGradeDuring(jobs: Promise<unknown>): Promise<void> {
+    const askedAt = this.ticks?.readClock() ?? 0;
+    await jobs;
+    const grade = this.lastGrade;
+    if (grade) grade.at += (this.ticks?.readClock() ?? 0) - Math.max(askedAt, grade.at);
+  }
+
+  findCurrentScore(): LabScore | undefined {
+    return this.findCurrentGrade()?.score;
   }
 
   /** Runs a check that the user has requested, and takes its score. The check gets the score of this state, if it is known. */
   adopt<Score extends LabScore>(check: (known: LabScore | undefined) => Score): GradedWork & { score: Score } {
-    const graded = { changes: this.readChanges(), score: check(this.findCurrentGrade()?.score) };
+    const graded = { changes: this.readChanges(), score: check(this.findCurrentScore()) };
     this.latest = graded;
     this.gradedAt = this.app.deps.now();
     // The jobs of a test were refused, and its task now continues as a lab.
@@ -133,7 +145,12 @@ export class LiveGrader {
       // This is not a user request, so the next check reports the error.
     } finally {
       this.isRunning = false;
+      this.endWaiting();
     }
+  }
+
+  private endWaiting(): void {
+    for (const resolve of this.waiting.splice(0)) resolve();
   }
 
   /** The result is empty if the job has failed or no longer applies. */
@@ -145,18 +162,10 @@ export class LiveGrader {
   }
 
   private async gradeVersion({ version }: WorkChanges): Promise<TickJobResult> {
-    const done = this.ticks?.sendJob('score', (job) => {
-      const running = this.app.deps.background.runTickJob(job);
-      const grade: Grade = {
-        version,
-        at: job.state.sim.now,
-        done: running.then(
-          ({ score }) => Object.assign(grade, { score }),
-          () => {},
-        ),
-      };
+    const done = this.ticks?.sendJob('score', async (job) => {
+      const grade: Grade = { version, at: job.state.sim.now };
       this.lastGrade = grade;
-      return running;
+      return Object.assign(grade, await this.app.deps.background.runTickJob(job));
     });
     return (await done) ?? {};
   }
@@ -180,6 +189,7 @@ export class LiveGrader {
     this.latest = shown && { score: shown, changes };
     if (score) this.ticks?.recordTicksShown();
     app.changed();
+    if (!this.isDue) this.endWaiting();
     if (!score || !changes || this.earnedAt === undefined) return;
 
     if (this.ticks?.recordSolve(score, changes.version, this.earnedAt)) {

@@ -33,12 +33,14 @@ import { useSession } from '../work/useSession.ts';
 import type { LabCommands } from './commands.ts';
 import { disputeAction } from './dispute.ts';
 import { checkHelp, hintHelp } from './help.ts';
+import { HelpPreparer } from './helpPreparer.ts';
 import { LiveGrader } from './liveGrader.ts';
 import { TaskObjects } from './objects.tsx';
 import { type LabOutcome, showLabResult } from './result.ts';
 import { revealSolutionStep, solutionAction } from './solution.ts';
 import { goBackInOpenLab, listGoBackActions, resetAction, stopAction } from './start.ts';
 import { followCheck, followHint, useTicks } from './ticks.ts';
+import { runWhenPrepared } from './waiting.ts';
 
 /** How often the timer is read, in seconds. It stops when the user is away. */
 const timerInterval = 10;
@@ -52,6 +54,7 @@ interface LabContext {
   /** Of the last check. */
   outcome: { current: LabOutcome | undefined };
   grader: LiveGrader;
+  preparer: HelpPreparer;
   /** Of the latest command, unless its picture would give the fault away. */
   request: RequestTrace | undefined;
 }
@@ -126,6 +129,7 @@ function check(context: LabContext): LabScore {
   const { session } = context.app;
   const wasSolved = session.opened().solved;
   const graded = context.grader.adopt((known) => session.check(known));
+  context.preparer.adopt();
 
   showCheck(context, graded, wasSolved);
   return graded.score;
@@ -155,13 +159,31 @@ function submit(context: LabContext): LabScore {
   return graded.score;
 }
 
-function hint({ app, panes, grader }: LabContext): RevealedHint {
-  const revealed = app.session.hint(app.deps.translations);
+function hint({ app, panes, grader, preparer }: LabContext): RevealedHint {
+  const revealed = app.session.hint(app.deps.translations, preparer.adopt());
   const open = app.session.opened();
   const help = hintHelp(app, revealed, revealed.checks ? open.hintsShown.slice(0, -1) : []);
 
   panes.showHelp({ ...help, isOutdated: followHint(grader, open, revealed) });
   return revealed;
+}
+
+function runWhenGraded(context: LabContext, run: () => void): void {
+  const grade = context.grader.requestGrade();
+  const jobs = grade && context.grader.keepGradeDuring(grade);
+  runWhenPrepared(context, { title: 'actions.lab.check.label', message: 'lab.checking', jobs, run });
+}
+
+function requestHint(context: LabContext): void {
+  const { grader, preparer } = context;
+  const help = grader.requestGrade()?.then(() => preparer.findRunningJob()) ?? preparer.findRunningJob();
+  const jobs = help && grader.keepGradeDuring(help);
+  runWhenPrepared(context, {
+    title: 'actions.lab.hint.label',
+    message: 'lab.findingHint',
+    jobs,
+    run: () => hint(context),
+  });
 }
 
 function listTestActions(context: LabContext): Action[] {
@@ -180,7 +202,7 @@ function listLabActions(context: LabContext): Action[] {
   const { app, open, panes, outcome, grader } = context;
   const { lab } = open;
   const solved = open.solved && grader.latest?.score.passed !== false;
-  const grade = (): void => app.busy(app.translate('lab.checking'), () => check(context), grader.findRunningGrade());
+  const grade = (): void => runWhenGraded(context, () => check(context));
   const onEnter = solved && { keys: ['enter'], isMain: true };
   const goOn: Action[] = canMoveOn(open)
     ? [
@@ -200,7 +222,7 @@ function listLabActions(context: LabContext): Action[] {
       name: 'lab.hint',
       key: 'hint',
       priority: solved ? undefined : 8,
-      run: () => app.busy(app.translate('lab.findingHint'), () => hint(context)),
+      run: () => requestHint(context),
     },
     ...listGoBackActions(panes.help?.retry, (command) => goBackInOpenLab(app, command)),
     solutionAction(app, panes),
@@ -208,7 +230,7 @@ function listLabActions(context: LabContext): Action[] {
       name: 'lab.result',
       key: 'result',
       isUnlisted: !open.solved,
-      run: () => app.busy(app.translate('lab.checking'), () => openResult(context), grader.findRunningGrade()),
+      run: () => runWhenGraded(context, () => openResult(context)),
       ...(grader.unseenSolve && onEnter),
     },
     ...goOn,
@@ -266,7 +288,12 @@ function listCommands(context: LabContext, task: TaskText): LabCommands {
 
 const moveOn = (app: App, open: OpenLab): void => nextRowAfter(app, open).run();
 
-function LabScreen({ initial, terminals, grader }: { initial: OpenLab; terminals: WorkTerminals; grader: LiveGrader }) {
+interface LabScreenProps extends Pick<LabContext, 'grader' | 'preparer'> {
+  initial: OpenLab;
+  terminals: WorkTerminals;
+}
+
+function LabScreen({ initial, terminals, grader, preparer }: LabScreenProps) {
   const app = useApp();
   const [open, readAt] = useSession(initial, (session) =>
     [session.current()].find((one) => one?.lab.id === initial.lab.id),
@@ -278,7 +305,7 @@ function LabScreen({ initial, terminals, grader }: { initial: OpenLab; terminals
   const request = hidesConnection(open) ? undefined : terminals.requests?.latest;
   const viewLive = (rows: number) =>
     request ? <ConnectionPicture request={request} rows={rows} /> : <TaskObjects lab={initial.lab} rows={rows} />;
-  const context = { app, open, panes, outcome, grader, request };
+  const context = { app, open, panes, outcome, grader, preparer, request };
   const { marks, bar, status } = useTicks(context, outcome.current);
   const task = describeTask(app, open, marks);
   const clock = (): string => formatClock(app, open, readAt);
@@ -323,11 +350,13 @@ export function labScreen(app: App): AppScreen {
     const { scope, menu, question } = app.input;
     if (scope.section === 'home' && !menu && !question) app.navigate('home');
   });
+  const preparer = new HelpPreparer(app, grader);
   let seconds = 0;
   return {
     shown: () => grader.poll(),
     tick() {
       grader.poll();
+      preparer.poll();
       seconds += 1;
       if (terminals.tabs.current.isBusy && terminals.requests?.poll()) app.changed();
       if (seconds % timerInterval === 0) app.sessionChanged();
@@ -336,7 +365,7 @@ export function labScreen(app: App): AppScreen {
     requests: terminals.requests,
     isOfLab: true,
     liveTask: open.lab,
-    view: () => <LabScreen initial={open} terminals={terminals} grader={grader} />,
+    view: () => <LabScreen initial={open} terminals={terminals} grader={grader} preparer={preparer} />,
     listPages() {
       const current = session.current();
       return current && (rulesOf(current).isGraded || current.keepsSecret) ? [] : session.pages.forTask(open.lab);

@@ -1,5 +1,5 @@
 // What is open above the terminal, and how far it is scrolled.
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import type { DocsPassage } from '#practice/labs/pages/passages.ts';
 import type { KeptPage } from '../../context.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
@@ -56,6 +56,8 @@ export interface Panes extends PaneState {
   change(changes: PaneState): void;
   /** Without content, closes the help panel. */
   showHelp(help: HelpContent | undefined): void;
+  /** Returns the panel that is open now, whereas `help` is that of one frame. */
+  readHelp(): HelpContent | undefined;
 }
 
 /** Everything except the zoom and the size is reset when `subject`, such as the step of a tutorial, changes. */
@@ -64,7 +66,11 @@ export function usePanes(subject: string | number = '', initial: PaneState = {})
   const { share, isZoomed = false } = stored;
   const state = stored.subject === subject ? stored : { ...initial, subject, isZoomed, ...(share && { share }) };
   if (state !== stored) setStored(state);
-  const change = (changes: PaneState): void => setStored((before) => ({ ...before, ...changes }));
+  const openHelp = useRef(state.help);
+  const change = (changes: PaneState): void => {
+    if ('help' in changes) openHelp.current = changes.help;
+    setStored((before) => ({ ...before, ...changes }));
+  };
   const showHelp = (help: HelpContent | undefined): void =>
     change({
       help,
@@ -75,5 +81,5 @@ export function usePanes(subject: string | number = '', initial: PaneState = {})
       isZoomed: false,
       isTaskWhole: false,
     });
-  return { ...state, change, showHelp };
+  return { ...state, change, showHelp, readHelp: () => openHelp.current };
 }

@@ -2,14 +2,14 @@
 import { openClusterCopy } from '#cluster/fork.ts';
 import { Cluster } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
-import { runCancelable } from '#lib/sim/index.ts';
 import { findHiddenFault, findOpenFault } from '../../../diagnosis/incidentHints.ts';
 import { formatPhrases } from '../../../diagnosis/phrases.ts';
-import { type FailureChain, findFailureChain, reachesFault } from '../../../diagnosis/why/failure.ts';
+import { tryRepair } from '../../../diagnosis/why/failure.ts';
 import type { Translations } from '../../../i18n/index.ts';
 import type { CheckResult, IncidentPlan, PlannedFault } from '../../../labs/index.ts';
 import { createLabWorld } from '../../../runner/world.ts';
 import { type ChainHints, describeChain } from '../chain.ts';
+import { type HintChain, recall, searchChain, searchState } from '../searches.ts';
 import { offerRepairOf } from '../solution.ts';
 import { escapeText, fence, joinParagraphs } from '../text.ts';
 import type { Hint, HintContext, HintSteps, TaskContext } from '../types.ts';
@@ -57,38 +57,41 @@ function followWrittenFault(context: TaskContext, fault: PlannedFault, words: Tr
 
 /** For an incident whose chain reaches no cause. */
 export function followOpenFault(context: TaskContext, plan: IncidentPlan, words?: Translations): HintSteps | undefined {
-  const fault = context.withState((state) =>
-    runCancelable(() => findOpenFault(new Cluster(state, false), plan, workHostOf(state).name)),
+  const fault = searchState(context, 'open fault', (state) =>
+    findOpenFault(new Cluster(state, false), plan, workHostOf(state).name),
   );
   return fault && followWrittenFault(context, fault, words);
 }
 
-function followFailure(context: HintContext, { faults }: IncidentPlan, chain: FailureChain): HintSteps {
+function followFailure(context: HintContext, { faults }: IncidentPlan, chain: HintChain): HintSteps {
   const { words, hasStarted } = context;
   const { fault, isFromSurvey } = chain;
-  return context.withState((state) => {
-    const mayEndElsewhere = faults.length > 1 || (hasStarted && isFromSurvey);
-    if (fault && mayEndElsewhere && !reachesFault(state, chain, fault))
-      return followWrittenFault(context, fault, words);
+  const base = context.withState(workHostOf).name;
+  const mayEndElsewhere = faults.length > 1 || (hasStarted && isFromSurvey);
+  const trial =
+    fault && mayEndElsewhere ? searchState(context, 'repair', (state) => tryRepair(state, chain, fault)) : undefined;
 
-    const hints = describeChain(chain, workHostOf(state).name, words);
-    const { key, way, cause } = hints;
-    return fault ? followChain(context, hints, fault) : { key, way: way ? [way] : [], cause, fault: {} };
-  });
+  if (trial?.obstacle) {
+    const { key, cause } = describeChain({ steps: [], cause: trial.obstacle }, base, words);
+    return { key, way: [], cause, fault: {} };
+  }
+  if (fault && trial?.isReached === false) return followWrittenFault(context, fault, words);
+
+  const hints = describeChain(chain, base, words);
+  const { key, way, cause } = hints;
+  return fault ? followChain(context, hints, fault) : { key, way: way ? [way] : [], cause, fault: {} };
 }
 
 /** A workaround can hide the evidence of a fault until the next reboot, so only its cause still applies. */
 function followReboot(context: TaskContext, plan: IncidentPlan): HintSteps | undefined {
   if (!context.results.some(({ findings }) => findings.some(({ slip }) => slip === 'reboot'))) return undefined;
 
-  const fault = context.withState((state) =>
-    runCancelable(() => {
-      const copy = openClusterCopy(state);
-      const world = createLabWorld(copy);
-      for (const { name } of state.hosts) world.reboot(name);
-      return findOpenFault(copy, plan, workHostOf(state).name);
-    }),
-  );
+  const fault = searchState(context, 'reboot', (state) => {
+    const copy = openClusterCopy(state);
+    const world = createLabWorld(copy);
+    for (const { name } of state.hosts) world.reboot(name);
+    return findOpenFault(copy, plan, workHostOf(state).name);
+  });
   return fault && followFault(context, fault, `reboot ${fault.id}`, []);
 }
 
@@ -100,7 +103,9 @@ function advise(context: HintContext, failed: CheckResult, message: string): Hin
 /** The evidence of a fault behind a workaround is gone, so the failed check leads to it. */
 function followWorkaround(context: HintContext, failed: CheckResult): HintSteps | undefined {
   const { lab, opened } = context;
-  const hidden = context.withState((state) => runCancelable(() => findHiddenFault(state, lab, opened.before, failed)));
+  const hidden = searchState(context, `hidden ${failed.id}`, (state) =>
+    findHiddenFault(state, lab, opened.before, failed),
+  );
   return (
     hidden && followFault(context, hidden, `workaround ${hidden.id}`, advise(context, failed, 'why.hints.workaround'))
   );
@@ -108,7 +113,7 @@ function followWorkaround(context: HintContext, failed: CheckResult): HintSteps 
 
 /** If no commands undo the changes, the hints go on with `rest`. */
 function followStandingChanges(context: HintContext, rest: () => HintSteps): HintSteps {
-  const standing = context.findStandingChanges();
+  const standing = recall(context, 'standing changes', context.findStandingChanges);
   if (!standing) return rest();
 
   const { key, what, repair } = standing;
@@ -133,11 +138,11 @@ function followFailedCheck(context: HintContext, { faults }: IncidentPlan, faile
 
 /** The list of the user's changes is the last resort, or else a scratch object would displace a better hint. */
 export function followIncident(context: HintContext, plan: IncidentPlan): HintSteps {
-  const { lab, results, words } = context;
+  const { results, words } = context;
   // A distraction is still unhealthy in a solved incident.
   if (results.length > 0 && results.every(({ passed }) => passed)) return repairedSteps;
 
-  const chain = context.withState((state) => findFailureChain(state, lab, results));
+  const chain = searchChain(context);
   if (chain?.fault) return followFailure(context, plan, chain);
   if (chain) return followStandingChanges(context, () => followFailure(context, plan, chain));
 
