@@ -160,9 +160,19 @@ const bannedNames = new Set([
   'fetch',
   'console',
 ]);
-const bannedCalls = new Set(['Date.now', 'Math.random', 'Date()']);
+const bannedCalls = new Set(['Date.now', 'Math.random', 'Date()', 'Temporal.Now']);
 
-/** Finds uses of APIs banned in the core: timers, promises, the wall clock, randomness and `process`. */
+/** Whether the node compares or formats in the user's locale, because it names none. */
+function usesDefaultLocale({ type, callee, arguments: args }: Node): boolean {
+  if (type !== 'CallExpression' && type !== 'NewExpression') return false;
+  const method = callee.property?.name ?? '';
+  if (method !== 'localeCompare' && !method.startsWith('toLocale') && callee.object?.name !== 'Intl') return false;
+
+  const locale = args[method === 'localeCompare' ? 1 : 0];
+  return locale === undefined || locale.name === 'undefined';
+}
+
+/** Finds uses of APIs banned in the core: timers, promises, the wall clock, randomness, the user's locale and `process`. */
 function bannedIn({ nodes }: Source): Node[] {
   const keys = new Set<Node>();
   return nodes.filter((node) => {
@@ -177,6 +187,7 @@ function bannedIn({ nodes }: Source): Node[] {
     ) {
       if (!node.shorthand) keys.add(node.key);
     }
+    if (usesDefaultLocale(node)) return true;
     if (node.type === 'Identifier') return bannedNames.has(node.name) && !keys.has(node);
     if (node.type === 'MemberExpression') return bannedCalls.has(`${node.object.name}.${node.property.name}`);
     if (node.type === 'NewExpression') return node.callee.name === 'Date' && node.arguments.length === 0;

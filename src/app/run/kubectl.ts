@@ -127,7 +127,7 @@ function createUserEnvironment(lease: LabLease, isCompletion: boolean): KubectlE
     fetch: (address) => fetchFromLoopback(address) ?? download(address),
     // Computed lazily, because it is expensive and few commands need it.
     get zone() {
-      return Intl.DateTimeFormat().resolvedOptions().timeZone;
+      return Temporal.Now.timeZoneId();
     },
     keepsDiscovery: 'whole',
     servedSince: (from) => awakeBetween(lease.cluster.state.sim, from, lease.cluster.now),

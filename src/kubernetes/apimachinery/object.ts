@@ -1,5 +1,7 @@
 // Types and helpers shared by all API objects: metadata, copying, comparison and keys.
+
 import { deepCopy, type Json } from '#lib/json.ts';
+import { compareText } from '#lib/strings.ts';
 
 /** Mirrors k8s.io/apimachinery/pkg/apis/meta/v1.ObjectMeta. */
 export interface ObjectMeta {
@@ -120,6 +122,6 @@ export const controllerReference = (owner: KubeObject): OwnerReference => ({
 export const findNewest = (objects: readonly KubeObject[]): KubeObject | undefined =>
   objects.toSorted(
     (a, b) =>
-      (b.metadata.creationTimestamp ?? '').localeCompare(a.metadata.creationTimestamp ?? '') ||
-      a.metadata.name.localeCompare(b.metadata.name),
+      compareText(b.metadata.creationTimestamp ?? '', a.metadata.creationTimestamp ?? '') ||
+      compareText(a.metadata.name, b.metadata.name),
   )[0];

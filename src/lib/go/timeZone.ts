@@ -1,7 +1,7 @@
 // Time zone conversion. kubectl prints times in the user's time zone.
 
+import { tryOr } from '../errors.ts';
 import { padTwoDigits } from '../formats/calendar.ts';
-import { memoizeByText } from '../memoize.ts';
 
 export interface WallTime {
   /** `2026-11-21T02:31:40.123`, without a zone. */
@@ -10,37 +10,16 @@ export interface WallTime {
   offset: string;
 }
 
-/** Creating a formatter is slow, and a cron schedule needs many offsets. */
-const getOffsetFormat = memoizeByText(
-  (timeZone: string) => new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' }),
-);
+const inZone = (at: number, zone: string): Temporal.ZonedDateTime | undefined =>
+  tryOr(() => Temporal.Instant.fromEpochMilliseconds(Math.floor(at)).toZonedDateTimeISO(zone), undefined);
 
 /** Returns the UTC offset in minutes. An unknown zone counts as UTC, as in Go. */
-export function utcOffsetMinutes(at: number, zone: string): number {
-  try {
-    const parts = getOffsetFormat(zone).formatToParts(at);
-    const [, sign, hours = 0, minutes = 0] =
-      /([+-])(\d\d):(\d\d)/.exec(parts.find(({ type }) => type === 'timeZoneName')?.value ?? '') ?? [];
-    return (Number(hours) * 60 + Number(minutes)) * (sign === '-' ? -1 : 1);
-  } catch {
-    return 0;
-  }
-}
+export const utcOffsetMinutes = (at: number, zone: string): number =>
+  Math.trunc((inZone(at, zone)?.offsetNanoseconds ?? 0) / 60e9);
 
-const zonePart = /^[A-Za-z._0-9+][A-Za-z.\-_0-9+]{0,13}$/;
-
-/** Whether the name is a valid time zone. */
-export function isTimeZone(name: string): boolean {
-  if (/^[a-z]/.test(name) || name.split('/').some((part) => part === '.' || part === '..' || !zonePart.test(part)))
-    return false;
-  try {
-    const { timeZone } = new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions();
-    // The API server loads zones from files, so names are case-sensitive.
-    return timeZone === name || timeZone.toLowerCase() !== name.toLowerCase();
-  } catch {
-    return false;
-  }
-}
+/** Whether the zone database has this name. Unlike Temporal, Go is case-sensitive, takes no offset, and has `Factory`. */
+export const isTimeZone = (name: string): boolean =>
+  name === 'Factory' || (/^[A-Z]/.test(name) && inZone(0, name)?.timeZoneId === name);
 
 export function wallTime(at: number, zone = 'UTC'): WallTime {
   const ahead = zone === 'UTC' || zone === '' ? 0 : utcOffsetMinutes(at, zone);

@@ -1,4 +1,5 @@
 // The goal `uninstall`: find one Helm release among similar ones, and uninstall it.
+import { compareText } from '#lib/strings.ts';
 import { expectThat, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { namespaceNames, neutralNames } from '../names.ts';
@@ -154,9 +155,7 @@ function buildUninstallTask(spec: UninstallSpec): TaskContent {
         ? '`helm list -A` shows the releases of all namespaces, with their charts.'
         : 'The label `app.kubernetes.io/instance` of a Deployment names its release.',
     ],
-    prepare: releases
-      .toSorted((a, b) => (a.namespace + a.name).localeCompare(b.namespace + b.name))
-      .map(prepareRelease),
+    prepare: releases.toSorted((a, b) => compareText(a.namespace + a.name, b.namespace + b.name)).map(prepareRelease),
   });
 }
 

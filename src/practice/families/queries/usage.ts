@@ -1,5 +1,7 @@
 // The goal `usage`: find the Pod, container or node with the highest or lowest resource usage.
+
 import type { Container } from '#kubernetes/apis/types.ts';
+import { compareText } from '#lib/strings.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { askForFile } from '../fileQuestions.ts';
@@ -50,7 +52,7 @@ function listLoadPods({ scope, namespace, otherNamespace, team, names, nodes }: 
   if (scope === 'containers')
     return [
       podManifest(team, namespace, {
-        containers: containers.slice(0, 4).toSorted((a, b) => a.name.localeCompare(b.name)),
+        containers: containers.slice(0, 4).toSorted((a, b) => compareText(a.name, b.name)),
       }),
     ];
   if (scope === 'nodes')
