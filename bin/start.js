@@ -6,10 +6,12 @@ const {
   constants,
   existsSync,
   mkdirSync,
+  readdirSync,
   readFileSync,
   renameSync,
-  unlinkSync,
+  rmSync,
   statSync,
+  unlinkSync,
   writeFileSync,
 } = require('node:fs');
 const { dirname, join } = require('node:path');
@@ -72,15 +74,35 @@ function writeCache(path, { script, commands }) {
   }
 }
 
+/**
+ * V8 validates a cache only by source length, so the name includes the mtime. Otherwise a program running during a
+ * rebuild could save a stale cache. Returns undefined if the script does not exist.
+ */
+function findCacheSuffix(script) {
+  const modifiedAt = statSync(join(dist, script), { throwIfNoEntry: false })?.mtimeMs;
+  return modifiedAt && `${process.version}-${process.arch}-${modifiedAt}`;
+}
+
+/** Deletes the caches of other builds and of other versions of Node.js. */
+function pruneCaches(directory) {
+  for (const name of readdirSync(directory, { recursive: true })) {
+    const [script] = /^.*\.cjs(?=-)/.exec(name) ?? [];
+    // Another process may be writing a draft, whose name continues after the suffix.
+    if (script && !name.includes(findCacheSuffix(script) ?? '\0')) rmSync(join(directory, name), { force: true });
+  }
+}
+
 /** Counts a run for each of the incomplete caches, and writes them. */
 function saveCaches(location, incomplete) {
   try {
     if (incomplete.size > 0) location.create?.();
+    const hasNew = incomplete.values().some(({ commands }) => commands === 0);
     for (const [path, cache] of incomplete) {
       cache.commands += 1;
       if (cache.commands >= enough) incomplete.delete(path);
       writeCache(path, cache);
     }
+    if (hasNew) pruneCaches(location.directory);
   } catch {
     // The next start compiles the scripts again.
   }
@@ -133,12 +155,10 @@ exports.start = function start(name, use = '') {
   /** Returns the scripts in a file: either one, or several that are needed together. */
   const read = (path) => {
     const file = join(dist, path);
-    // V8 validates a cache only by source length, so the name includes the mtime. Otherwise a program running during a
-    // rebuild could save a stale cache.
-    const modifiedAt = statSync(file, { throwIfNoEntry: false })?.mtimeMs;
+    const suffix = findCacheSuffix(path);
     // A script's name has a hash of its content, so another version does not have it.
-    if (modifiedAt === undefined) throw new Error('cka-lab was updated and must be restarted. Your work is saved.');
-    const cache = join(location.directory, `${path}-${use}${process.version}-${process.arch}-${modifiedAt}`);
+    if (suffix === undefined) throw new Error('cka-lab was updated and must be restarted. Your work is saved.');
+    const cache = join(location.directory, `${path}-${use}${suffix}`);
     const kept = readCache(cache);
     const script = new Script(readSource(file), { filename: file, cachedData: kept?.data });
     const commands = kept && !script.cachedDataRejected ? kept.commands : 0;

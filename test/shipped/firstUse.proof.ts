@@ -69,6 +69,19 @@ it('the code cache is private, and a damaged one is replaced', async () => {
   }
 });
 
+it('a new code cache replaces those of other builds and other versions of Node.js', async () => {
+  const { root, getNodes } = install('old-caches');
+  const compiled = join(root, 'dist/compiled');
+  const stale = [`kubectl.cjs-v26.0.0-${process.arch}-1`, `kubectl-GONE.cjs-${process.version}-${process.arch}-1`];
+  mkdirSync(compiled, { recursive: true });
+  for (const name of stale) writeFileSync(join(compiled, name), '');
+  await getNodes('home');
+
+  const names = readdirSync(compiled);
+  expect(names.filter((name) => stale.includes(name))).toEqual([]);
+  expect(names).toContainEqual(expect.stringMatching(/^kubectl\.cjs-/));
+});
+
 it('a read-only installation keeps its caches in the lab home, and removes those of other builds', async () => {
   const { root, getNodes } = install('read-only');
   // Permissions would not stop root.
