@@ -6,8 +6,7 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const preload = fileURLToPath(new URL('usage.cjs', import.meta.url));
-// NODE_EXTRA_CA_CERTS can slow down every start of Node, which would skew every ratio.
-const { NODE_EXTRA_CA_CERTS, KUBECONFIG, CKA_LAB_PROFILE, ...inherited } = process.env;
+const { KUBECONFIG, CKA_LAB_PROFILE, ...inherited } = process.env;
 const timeout = 300_000;
 
 export const median = (numbers) => [...numbers].sort((a, b) => a - b)[numbers.length >> 1];

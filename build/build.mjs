@@ -51,8 +51,10 @@ const lazyPackages = [
   'node:http',
   'node:https',
   'node:net',
+  'node:timers/promises',
   'node:tls',
   'node:tty',
+  'node:util',
   'node:worker_threads',
   'node:zlib',
 ];

@@ -12,7 +12,7 @@ const require = createRequire(import.meta.url);
 const fileName = (name) => `${name.replace(/[^a-z0-9]+/g, '-').replace(/^-/, '')}.cjs`;
 
 /** Optional dependencies of bundled packages. They need native compilation, so they are never installed here. */
-export const optional = ['@mongodb-js/zstd', 'node-liblzma', 'bufferutil', 'utf-8-validate'];
+export const optional = ['bufferutil', 'utf-8-validate'];
 
 /** @param {string} name */
 const locationOf = (name) => (name.startsWith('node:') ? name : `./packages/${fileName(name)}`);

@@ -1,7 +1,5 @@
-// npm run test-installs [-- [--readme] NODE...]: tests fresh clones of the committed code in minimal environments.
-// NODE is a binary or an installation directory and defaults to the running Node. The first NODE runs the README's
-// install commands with several versions of npm (with --readme, nothing else), and is tested under every condition. The
-// others (all, with --bare) are tested only in the most minimal environment.
+// npm run test-installs [-- --readme]: tests fresh clones of the committed code in minimal environments. It runs the
+// README's install commands with several versions of npm and, without --readme, a clone under every condition.
 import { spawnSync } from 'node:child_process';
 import {
   copyFileSync,
@@ -11,7 +9,6 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
-  statSync,
   symlinkSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -221,7 +218,7 @@ function tryReadme(base: Environment): void {
 }
 
 /** Tests installation into a project: from a tarball and from the repository URL. */
-function tryPackage(folder: string, env: Environment, fromGit: boolean): void {
+function tryPackage(folder: string, env: Environment): void {
   const tarball = pack(folder, env);
   const address = `git+file://${encodeURI(folder)}`;
   const install = (name: string, words: string): CommandContext => {
@@ -236,7 +233,6 @@ function tryPackage(folder: string, env: Environment, fromGit: boolean): void {
   };
   const run = 'node_modules/.bin/cka-lab demo';
   type(run, { ...install('from the tarball', JSON.stringify(tarball)), shows: played });
-  if (!fromGit) return;
   type(run, { ...install('from git', `--allow-git=root ${address}`), shows: played });
   type(run, {
     ...install('from git without scripts', `--allow-git=root --ignore-scripts ${address}`),
@@ -245,35 +241,26 @@ function tryPackage(folder: string, env: Environment, fromGit: boolean): void {
   });
 }
 
-const words = process.argv.slice(2);
-const named = words.filter((word) => !['--bare', '--readme'].includes(word));
-for (const [i, name] of (named.length > 0 ? named : [process.execPath]).entries()) {
-  const node = statSync(name).isDirectory() ? join(name, 'bin', 'node') : name;
-  const isWhole = i === 0 && !words.includes('--bare');
-  const path = pathFor(node, join(work, `bin ${i}`));
-  console.log(`\nNode ${spawnSync(node, ['-p', 'process.versions.node'], { encoding: 'utf8' }).stdout.trim()}`);
-  // Share the npm cache between environments, because downloading is not under test.
-  const shared = { ...inherited, PATH: path, HOME: work, npm_config_cache: join(work, 'cache') };
-  if (isWhole) tryReadme(shared);
-  if (words.includes('--readme')) break;
-  for (const [condition, { env: more, clone: how, linkTo }] of Object.entries(conditions).slice(
-    0,
-    isWhole ? undefined : 1,
-  )) {
-    console.log(` ${condition}`);
-    const name = `${i} ${condition}${linkTo ? ` ${linkTo}` : ''}`;
-    const place = join(work, name);
-    if (linkTo) {
-      mkdirSync(join(work, linkTo));
-      symlinkSync(join(work, linkTo), place, 'junction');
-    }
-    mkdirSync(join(place, 'home'), { recursive: true });
-    const env = { ...shared, HOME: join(place, 'home'), ...more };
-    const folder = clone(join(name, 'clone'), how);
-    tryClone(folder, env);
-    if (!more && !how) tryPackage(folder, env, isWhole);
-    rmSync(place, { recursive: true, force: true });
+// Share the npm cache between environments, because downloading is not under test.
+const PATH = pathFor(process.execPath, join(work, 'bin'));
+const shared = { ...inherited, PATH, HOME: work, npm_config_cache: join(work, 'cache') };
+tryReadme(shared);
+
+const tested: typeof conditions = process.argv.includes('--readme') ? {} : conditions;
+for (const [condition, { env: more, clone: how, linkTo }] of Object.entries(tested)) {
+  console.log(` ${condition}`);
+  const name = `${condition}${linkTo ? ` ${linkTo}` : ''}`;
+  const place = join(work, name);
+  if (linkTo) {
+    mkdirSync(join(work, linkTo));
+    symlinkSync(join(work, linkTo), place, 'junction');
   }
+  mkdirSync(join(place, 'home'), { recursive: true });
+  const env = { ...shared, HOME: join(place, 'home'), ...more };
+  const folder = clone(join(name, 'clone'), how);
+  tryClone(folder, env);
+  if (!more && !how) tryPackage(folder, env);
+  rmSync(place, { recursive: true, force: true });
 }
 rmSync(work, { recursive: true, force: true });
 console.log(failures === 0 ? '\nall of it works' : `\n${failures} failed`);

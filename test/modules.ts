@@ -209,7 +209,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
 
   'app/system': {
     imports: ['linux/shell', 'practice/labs'],
-    packages: ['node:module', ...files, 'cross-spawn', 'node:child_process', 'node:tty'],
+    packages: ['node:module', 'node:util', ...files, 'cross-spawn', 'node:child_process', 'node:tty'],
   },
   'app/store': {
     imports: [

@@ -37,6 +37,9 @@ export function tryOr<T, Fallback = T>(run: () => T, fallback: Fallback): T | Fa
   }
 }
 
+/** Runs a best-effort action. Returns undefined if it throws. */
+export const ignoreErrors = <Result>(action: () => Result): Result | undefined => tryOr(action, undefined);
+
 /** Whether an error is one that the program raises on purpose, as opposed to a bug. */
 export const isExpectedError = (thrown: unknown): thrown is Error =>
   thrown instanceof Error && ![TypeError, RangeError, ReferenceError].some((bug) => thrown instanceof bug);

@@ -1,5 +1,6 @@
 // Keeps a cluster up to date in a process that stays open, in slices that are short enough for it to handle keys and
 // signals in between.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { keepAliveInterval } from './clock.ts';
 import type { LabLease } from './index.ts';
 import { nextEventTime } from './leasedCluster.ts';
@@ -9,8 +10,7 @@ const checkInterval = 200;
 
 const frameDelay = 17;
 
-const pause = (milliseconds: number): Promise<void> =>
-  new Promise((resolve) => setTimeout(resolve, milliseconds).unref());
+const pause = (milliseconds: number): Promise<void> => sleep(milliseconds, undefined, { ref: false });
 
 /** Returns whether the cluster has caught up. This is not a user request, so the next command reports any error. */
 export function catchUpQuietly(lease: LabLease): boolean {

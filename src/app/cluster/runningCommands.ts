@@ -1,9 +1,10 @@
 // The commands that are running in an exam task's cluster, in all windows. Each terminal or process keeps a file with its
 // own, so that another one can ask before it replaces the cluster.
+
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { ignoreErrors } from '#lib/errors.ts';
 import { printable } from '#lib/formats/printable.ts';
-import { ignoreErrors } from '../store/attempts/journal.ts';
 import { currentOwner, type LockOwner, ownerIsAlive } from '../store/lockOwner.ts';
 import { removeFile } from '../system/remove.ts';
 import { catchUpQuietly } from './background.ts';

@@ -1,8 +1,9 @@
 // The running `cka-lab serve` processes. Each keeps a file with its owner, so that one that was killed is ignored.
+
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ignoreErrors } from '#lib/errors.ts';
 import { writeFileAtomically } from '../store/atomicWrite.ts';
-import { ignoreErrors } from '../store/attempts/journal.ts';
 import { currentOwner, ownerIsAlive } from '../store/lockOwner.ts';
 import { removeFile } from '../system/remove.ts';
 

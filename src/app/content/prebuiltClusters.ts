@@ -1,16 +1,17 @@
 // Clusters that are simulated once and then stored, so that a new cluster is ready at once. A tarball has all of them,
 // and other builds create each on first use. That needs no lock: every process computes the same cluster, and a file is
 // renamed into place when it is complete.
+
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
 import { Cluster, type ClusterOptions, type ClusterState } from '#cluster/index.ts';
 import { timeShiftSavedCluster } from '#cluster/timeShift.ts';
+import { ignoreErrors } from '#lib/errors.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import type { Release } from '#releases/index.ts';
 import { writeFileAtomically } from '../store/atomicWrite.ts';
-import { ignoreErrors } from '../store/attempts/journal.ts';
 import { packCluster, unpackCluster } from '../store/pack.ts';
 import { buildCacheDirectory, createBuildCache } from '../system/buildCache.ts';
 import { reportClusterCreation } from '../system/report.ts';

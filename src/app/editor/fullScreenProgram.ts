@@ -2,11 +2,10 @@
 
 import { type ChildProcess, type SpawnOptions, spawnSync } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync } from 'node:fs';
-import { constants } from 'node:os';
 import { tryOr } from '#lib/errors.ts';
 import { withAbsolutePath } from '../system/programs.ts';
 import { removeFile } from '../system/remove.ts';
-import { startProgram } from '../system/spawn.ts';
+import { startProgram, toExitStatus } from '../system/spawn.ts';
 
 export interface FullScreenLaunch {
   program: string;
@@ -99,9 +98,7 @@ export class FullScreenProgram {
     };
     this.child = startProgram(program, words, options, (error) => this.end({ error }));
     if (stdin !== undefined) closeSync(stdin);
-    this.child?.on('exit', (status, signal) =>
-      this.end({ status: status ?? 128 + (signal ? constants.signals[signal] : 0) }),
-    );
+    this.child?.on('exit', (status, signal) => this.end({ status: toExitStatus(status, signal) }));
   }
 
   private end(outcome: FullScreenOutcome): void {

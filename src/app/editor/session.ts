@@ -1,8 +1,9 @@
 // The description of an editing session, stored next to its mirror so that other processes can find and sync it.
+
 import { lstatSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
-import { ignoreErrors } from '../store/attempts/journal.ts';
+import { ignoreErrors } from '#lib/errors.ts';
 import type { LockOwner } from '../store/lockOwner.ts';
 import { type FileMirror, mirrorPrefix } from './mirror.ts';
 

@@ -4,7 +4,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { ignoreErrors } from '../store/attempts/journal.ts';
+import { ignoreErrors } from '#lib/errors.ts';
 import { withTempDirectoryErrors } from '../system/disk.ts';
 import { findOnPath, withAbsolutePath } from '../system/programs.ts';
 import { removeTree } from '../system/remove.ts';

@@ -47,10 +47,7 @@ function readSystemBundles({ SSL_CERT_FILE, SSL_CERT_DIR }: Environment): string
 export function systemAuthorities(env: Environment): string[] {
   const bundles = process.platform === 'darwin' || process.platform === 'win32' ? [] : readSystemBundles(env);
   if (bundles.length > 0) return bundles.map(toTrustAnchor);
-  return [
-    ...tls.rootCertificates,
-    ...((tls as { getCACertificates?(of: 'system'): string[] }).getCACertificates?.('system') ?? []),
-  ];
+  return [...tls.rootCertificates, ...tls.getCACertificates('system')];
 }
 
 export const parseTrustAnchors = (pem: string): string[] => splitPemCertificates(pem).map(toTrustAnchor);

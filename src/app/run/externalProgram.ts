@@ -1,17 +1,20 @@
 // Runs an external program on behalf of a command, such as a plugin or the user's diff tool.
 
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
-import { constants, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { ProgramWait, SubprocessResult } from '#lib/sim/index.ts';
 import { findOnPath, withAbsolutePath } from '../system/programs.ts';
 import { removeTree } from '../system/remove.ts';
-import { runProgram } from '../system/spawn.ts';
+import { runProgram, toExitStatus } from '../system/spawn.ts';
 import { isUntrustedDirectory } from '../system/untrustedDirectory.ts';
 
-function createTempDirectory({ prefix, files }: NonNullable<ProgramWait['directories']>[number]): string {
+function createTempDirectory(
+  { prefix, files }: NonNullable<ProgramWait['directories']>[number],
+  cleanup: DisposableStack,
+): string {
   mkdirSync(tmpdir(), { recursive: true });
-  const path = mkdtempSync(join(tmpdir(), prefix));
+  const path = cleanup.adopt(mkdtempSync(join(tmpdir(), prefix)), removeTree);
   for (const [name, text] of Object.entries(files))
     writeFileSync(join(path, name.replace(/[/\\]/g, '_')), text, { mode: 0o600 });
   return path;
@@ -36,17 +39,14 @@ export function runExternalProgram(wait: ProgramWait): SubprocessResult {
   if (program === undefined) return { status: 126, error: formatExecError(wait, { code: 'ENOENT' }) };
   if (isUntrustedDirectory(dirname(program))) return { status: 126, error: formatExecError(wait, { code: 'EACCES' }) };
 
-  const directories = (wait.directories ?? []).map(createTempDirectory);
-  try {
-    const done = runProgram(program, [...directories, ...wait.args], {
-      stdio: 'inherit',
-      env: { ...withAbsolutePath(process.env), ...wait.env },
-      // A diff program, such as Git, needs only the directories that it compares.
-      ...(wait.directories && isUntrustedDirectory('.') && { cwd: tmpdir() }),
-    });
-    if (done.error) return { status: 126, error: formatExecError(wait, done.error) };
-    return { status: done.status ?? 128 + (done.signal ? constants.signals[done.signal] : 0) };
-  } finally {
-    for (const path of directories) removeTree(path);
-  }
+  using cleanup = new DisposableStack();
+  const directories = (wait.directories ?? []).map((directory) => createTempDirectory(directory, cleanup));
+  const done = runProgram(program, [...directories, ...wait.args], {
+    stdio: 'inherit',
+    env: { ...withAbsolutePath(process.env), ...wait.env },
+    // A diff program, such as Git, needs only the directories that it compares.
+    ...(wait.directories && isUntrustedDirectory('.') && { cwd: tmpdir() }),
+  });
+  if (done.error) return { status: 126, error: formatExecError(wait, done.error) };
+  return { status: toExitStatus(done.status, done.signal) };
 }

@@ -1,5 +1,6 @@
 // Drives a command that handles SIGINT or SIGTERM, such as helm upgrade. Node runs signal handlers only while nothing
 // blocks.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type ChangeWait, interruptKey, type WaitResult } from '#lib/sim/index.ts';
 import type { LabLease } from '../cluster/index.ts';
 import { performWait } from './drive.ts';
@@ -26,7 +27,7 @@ export class SignalCatcher {
       { for: 'change', until: Math.min(wait.until ?? Number.POSITIVE_INFINITY, lease.cluster.now + slice) },
       lease,
     );
-    await new Promise((resolve) => setTimeout(resolve, 1));
+    await sleep(1);
     if (!this.isSignaled) return undefined;
     this.close();
     return interruptKey;

@@ -12,12 +12,8 @@ export function writeShellScript(directory: string, name: string, ...lines: stri
   chmodSync(path, 0o755);
 }
 
-/**
- * Returns the script lines that run one of cka-lab's programs. NODE_EXTRA_CA_CERTS is unset because it adds 50 ms to
- * Node's startup and is not needed without network access.
- */
+/** Returns the script lines that run one of cka-lab's programs. */
 export const buildWrapperLines = ([program, ...args]: readonly string[]): string[] => [
-  'unset NODE_EXTRA_CA_CERTS',
   `exec ${[process.execPath, join(packageDirectory(), 'bin', program as string), ...args].map(singleQuoted).join(' ')} "$@"`,
 ];
 

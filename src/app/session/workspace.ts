@@ -2,11 +2,11 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ignoreErrors } from '#lib/errors.ts';
 import { playedLabPrefix } from '#practice/labs/playedLab.ts';
 import { taskStorageKey } from '#practice/session/exams/tasks.ts';
 import type { SessionStore } from '#practice/session/index.ts';
 import type { LabLease } from '../cluster/index.ts';
-import { ignoreErrors } from '../store/attempts/journal.ts';
 import { findTransaction } from '../store/transaction.ts';
 
 type WorkspaceSource = Pick<SessionStore, 'readExam' | 'readProgress'>;

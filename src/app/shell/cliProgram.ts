@@ -1,7 +1,8 @@
 // The `cka-lab` program of `cka-lab shell` and `cka-lab ssh`. It runs the commands of the command line, in
 // this process if it can, because loading the code takes longer than most of them.
+
 import { spawn } from 'node:child_process';
-import { constants, homedir } from 'node:os';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import {
@@ -15,6 +16,7 @@ import {
 import type { SavedShell } from '#practice/terminal/index.ts';
 import { packageDirectory } from '../content/packageFolder.ts';
 import { simulatedShellVariables } from '../system/callingShell.ts';
+import { toExitStatus } from '../system/spawn.ts';
 import { QuestionPending, type StreamRedirect } from '../system/stdio.ts';
 import { declareTyped } from '../system/typedCommand.ts';
 import type { Dotfiles } from './dotfiles.ts';
@@ -167,7 +169,7 @@ async function runInChildProcess(
       abortSignal.addEventListener('abort', interrupt);
       child.once('close', () => abortSignal.removeEventListener('abort', interrupt));
       child.once('error', reject);
-      child.once('close', (status, signal) => resolve(status ?? 128 + (signal ? constants.signals[signal] : 0)));
+      child.once('close', (status, signal) => resolve(toExitStatus(status, signal)));
     });
   return { status: await (hasTerminal ? line.window.handOver(run) : run()), chunks };
 }

@@ -3,6 +3,7 @@
 import { findHostMismatch } from '#cluster/hostRoles.ts';
 import type { ClusterState } from '#cluster/state.ts';
 import { EffectLog } from '#lib/effects.ts';
+import { ignoreErrors } from '#lib/errors.ts';
 import { parseLimitNotice } from '#lib/unsimulated/notice.ts';
 import { type DriverProgram, type DriverWait, resolveShellPath } from '#linux/shell/index.ts';
 import type { StepOrigin } from '#practice/review/record.ts';
@@ -11,7 +12,6 @@ import type { SavedShell } from '#practice/terminal/index.ts';
 import { classifyHelpRequest, classifyOutcome } from '#practice/terminal/lineOutcome.ts';
 import { isReadOnly } from '#practice/walkthrough/readOnly.ts';
 import { trackSandbox } from '../store/attempts/changes.ts';
-import { ignoreErrors } from '../store/attempts/journal.ts';
 import { recordLocalInput } from '../store/attempts/localCommand.ts';
 import { type RecordedLease, recordStep, type StepRecorder } from '../store/attempts/stepRecorder.ts';
 import { maxFailureOutput, recordOutcome } from '../store/lastFailure.ts';

@@ -2,7 +2,6 @@
 
 import { type SpawnOptions, spawn } from 'node:child_process';
 import { mkdirSync, realpathSync } from 'node:fs';
-import { constants } from 'node:os';
 import { basename, delimiter, join, resolve } from 'node:path';
 import { isatty } from 'node:tty';
 import { singleQuoted } from '#lib/formats/stringFormat.ts';
@@ -15,6 +14,7 @@ import { describeClosedShell, shellKindVariable } from '../system/callingShell.t
 import { userHomeDirectory } from '../system/home.ts';
 import { findOnPath } from '../system/programs.ts';
 import { removeFile } from '../system/remove.ts';
+import { toExitStatus } from '../system/spawn.ts';
 import { writeError } from '../system/stdio.ts';
 import { isUntrustedDirectory } from '../system/untrustedDirectory.ts';
 import { type FollowConfig, untrustedMessage } from './followHooks.ts';
@@ -211,7 +211,7 @@ export async function runUserShell(home: string, store: SessionStore, visit: () 
       shell.once('error', ({ code }: NodeJS.ErrnoException) =>
         failed(new Error(`could not start the shell ${program} (${code})`)),
       );
-      shell.once('exit', (status, signal) => left(status ?? 128 + (signal ? constants.signals[signal] : 0)));
+      shell.once('exit', (status, signal) => left(toExitStatus(status, signal)));
     });
     if (isatty(0)) writeError(describeClosedShell());
     return exitStatus;

@@ -1,10 +1,12 @@
 // Runs the user's commands for `cka-lab why`, on a copy of the cluster. One from the user's own shell reads real files,
 // but writes none and reaches no real server.
+
 import { dirname, resolve } from 'node:path';
 import { run as runHelm } from '#clients/helm/index.ts';
 import type { KubectlFileSystem } from '#clients/kubectl/environment.ts';
 import { run as runKubectl } from '#clients/kubectl/index.ts';
 import { ErrorOutput } from '#lib/effects.ts';
+import { ignoreErrors } from '#lib/errors.ts';
 import { splitShellWords, unquoteWord } from '#lib/formats/shellWords.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { commandInShell, commandOnHost, type UserCommand } from '#practice/diagnosis/why/context.ts';
@@ -13,7 +15,6 @@ import type { SavedShell } from '#practice/terminal/index.ts';
 import { connectToCopy, type LabLease } from '../cluster/index.ts';
 import { createLabPathRedirect, createRealFileSystem } from '../run/files.ts';
 import { describeUserComputer } from '../run/kubectl.ts';
-import { ignoreErrors } from '../store/attempts/journal.ts';
 import { type LoadedFailure, listLastFailures } from '../store/lastFailure.ts';
 import { userHomeDirectory } from '../system/home.ts';
 

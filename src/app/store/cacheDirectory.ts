@@ -1,10 +1,11 @@
 // A bounded directory of files that can be recreated. It needs no lock and may be deleted at any time: a file is
 // renamed into place, has a checksum, and counts as missing after any error.
+
 import { readdirSync, readFileSync, renameSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { ignoreErrors } from '#lib/errors.ts';
 import { ensureDirectory } from '../system/disk.ts';
 import { removeFile } from '../system/remove.ts';
-import { ignoreErrors } from './attempts/journal.ts';
 import { checksum } from './checksum.ts';
 
 /** Eight hexadecimal digits, which also keep the content aligned for `checksum`. */

@@ -1,9 +1,10 @@
 // The last command that failed, which `cka-lab why` explains. It is kept outside the cluster, because it has local paths.
+
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ignoreErrors } from '#lib/errors.ts';
 import type { SavedShell } from '#practice/terminal/index.ts';
 import { interruptedStatus, mayFailSilently } from '#practice/terminal/lineOutcome.ts';
-import { ignoreErrors } from './attempts/journal.ts';
 
 type FailedCommand =
   /** kubectl or helm in the user's own shell. */

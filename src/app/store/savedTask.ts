@@ -1,9 +1,11 @@
 // Keeps the rules of a task that an earlier release opened. Never update the patterns here: they describe released data.
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ignoreErrors } from '#lib/errors.ts';
 import type { Lab } from '#practice/labs/index.ts';
 import type { AttemptSetup } from '#practice/review/record.ts';
-import { attemptDirectory, decodeLine, ignoreErrors } from './attempts/journal.ts';
+import { attemptDirectory, decodeLine } from './attempts/journal.ts';
 import type { SaveOrigin } from './format.ts';
 
 /** Before 1.2.0, these words in a task hid its fault. */

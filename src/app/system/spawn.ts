@@ -1,5 +1,6 @@
 // Starts real programs. `program` is a path from `findOnPath`, and every failure to start it is reported like Node's own.
 import * as childProcess from 'node:child_process';
+import { convertProcessSignalToExitCode } from 'node:util';
 import * as crossSpawn from 'cross-spawn';
 
 /** Node.js starts only executables on Windows. cross-spawn also starts batch files and scripts, but refuses more paths. */
@@ -36,3 +37,7 @@ export function startProgram(
     return undefined;
   }
 }
+
+/** The status that a shell reports for a program that has ended. */
+export const toExitStatus = (status?: number | null, signal?: NodeJS.Signals | null): number =>
+  status ?? (signal ? convertProcessSignalToExitCode(signal) : 128);

@@ -7,20 +7,20 @@ import type { ExamReport, HistoryExpansionResult, LineCompletions, Session } fro
 import type { DisputeReport } from '#practice/session/review/index.ts';
 import type { SavedShell } from '#practice/terminal/index.ts';
 import type { BackgroundRunner } from '../background/runner.ts';
-import type { ClusterPoller as LookingOn } from '../cluster/clusterPoller.ts';
+import type { ClusterPoller } from '../cluster/clusterPoller.ts';
 import type { Dashboard } from '../cluster/dashboard.ts';
 import type { TutorialWatcher } from '../cluster/tutorialWatcher.ts';
 import type {
   ExamTabHandler,
   LabCommandHandler,
   LabCommandResult,
-  RunningCommandLine as Running,
+  RunningCommandLine,
   TerminalWindow,
 } from '../shell/index.ts';
 import type { Preferences } from '../store/preferences.ts';
 import type { WhyFunction } from './text/why.ts';
 
-export type { LabCommandHandler, LabCommandResult, LineCompletions, Running, TerminalWindow };
+export type { LabCommandHandler, LabCommandResult, LineCompletions, RunningCommandLine, TerminalWindow };
 
 export interface AppShell {
   readonly prompt: string;
@@ -53,7 +53,7 @@ export interface AppShell {
   /** Ctrl-D at an empty prompt. */
   endOfInput(write: (text: string) => void): void;
   /** Reports what the line does to `recorded.effects`. */
-  run(line: string, window: TerminalWindow, recorded?: { line: string; effects: EffectLog }): Running;
+  run(line: string, window: TerminalWindow, recorded?: { line: string; effects: EffectLog }): RunningCommandLine;
   /** In an exam, returns the running command line and the jobs, which include suspended editors. */
   listCommands?(sparesForeground?: boolean): string[];
   /** Kills the listed commands, and returns where the unsaved text of their editors is. */
@@ -86,7 +86,7 @@ interface TabShells {
 }
 
 /** Watches a cluster while it is in use. */
-export type AppClusterObserver = Pick<LookingOn, 'cluster' | 'watch' | 'close' | 'listens' | 'type'>;
+export type AppClusterObserver = Pick<ClusterPoller, 'cluster' | 'watch' | 'close' | 'listens' | 'type'>;
 
 export interface AppDeps {
   session: Session;

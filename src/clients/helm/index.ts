@@ -10,7 +10,7 @@ import {
   type CobraContext,
   CobraError,
   type CobraInvocation,
-  runCobraApp as runProgram,
+  runCobraApp,
 } from '../cobra/index.ts';
 import type { KubectlEnvironment } from '../kubectl/index.ts';
 import { withLimitNotices } from '../kubectl/limitNotices.ts';
@@ -79,7 +79,7 @@ export const run = (argv: readonly string[], environment: KubectlEnvironment): P
 
 function* runHelm(argv: readonly string[], environment: KubectlEnvironment): Program<number> {
   if (argv[0]?.startsWith('__complete')) return runHelmCompletion(createHelmApp(environment).facts, environment, argv);
-  return yield* runProgram(createHelmApp(environment), {
+  return yield* runCobraApp(createHelmApp(environment), {
     args: argv,
     environment,
     out: { push: (text) => environment.stdout(text) },

@@ -22,18 +22,11 @@ export const normalizeInteger = (value: bigint): number | bigint =>
 export const isIntegerValue = (value: Json): value is number | bigint =>
   typeof value === 'bigint' || Number.isInteger(value);
 
-/** A prefix that marks a string as an encoded integer. */
-const mark = '\0int64 ';
-const written = JSON.stringify(mark).slice(1, -1);
-const inText = new RegExp(`"${written.replaceAll('\\', '\\\\')}(-?\\d+)"`, 'g');
-const longNumbers = /"(?:[^"\\]|\\.)*"|(?<![\w.+-])-?\d{16,}(?![\d.eE])/g;
-
 /** Like JSON.parse, but keeps large integers exact. */
 export function parseJson(text: string): Json {
   if (!/\d{16}/.test(text)) return JSON.parse(text);
-  const marked = text.replace(longNumbers, (token) => (token.startsWith('"') ? token : `"${written}${token}"`));
-  return JSON.parse(marked, (_, value) =>
-    typeof value === 'string' && value.startsWith(mark) ? normalizeInteger(BigInt(value.slice(mark.length))) : value,
+  return JSON.parse(text, (_, value, { source = '' }: { source?: string } = {}) =>
+    /^-?\d{16,}$/.test(source) ? normalizeInteger(BigInt(source)) : value,
   );
 }
 
@@ -42,8 +35,8 @@ export function stringifyJson(value: Json, indent?: number): string {
   sawBigInt = false;
   const text = JSON.stringify(value, undefined, indent);
   if (!sawBigInt) return text;
-  const marked = function (this: Json, key: string, each: Json): Json {
-    return typeof this[key] === 'bigint' ? `${mark}${this[key]}` : each;
+  const keepExact = function (this: Json, key: string, each: Json): Json {
+    return typeof this[key] === 'bigint' ? JSON.rawJSON(String(this[key])) : each;
   };
-  return JSON.stringify(value, marked, indent).replace(inText, '$1');
+  return JSON.stringify(value, keepExact, indent);
 }

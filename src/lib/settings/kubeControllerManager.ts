@@ -2,7 +2,7 @@
 import { inNetwork, parseIpPrefix } from '../formats/ip.ts';
 import { textBefore } from '../strings.ts';
 import { diagnosticFlags, type SettingsDeclaration, type ValueMatcher } from './declaration.ts';
-import { leaderElectedSettings as shared } from './leaderElected.ts';
+import { leaderElectedSettings } from './leaderElected.ts';
 
 /** The Service range matters only if it overlaps the Pod range, from which it is then excluded. */
 const isOutsidePodRange: ValueMatcher = (value, { flags }) =>
@@ -25,7 +25,7 @@ const fitsPodRange =
 
 export const kubeControllerManagerSettings = {
   simulated: [
-    ...shared.simulated,
+    ...leaderElectedSettings.simulated,
     '--allocate-node-cidrs',
     '--cluster-cidr',
     '--cluster-signing-cert-file',
@@ -46,9 +46,9 @@ export const kubeControllerManagerSettings = {
     '--service-account-private-key-file',
     '--terminated-pod-gc-threshold',
   ],
-  partial: [...shared.partial, '--use-service-account-credentials'],
+  partial: [...leaderElectedSettings.partial, '--use-service-account-credentials'],
   unobservable: [
-    ...shared.unobservable,
+    ...leaderElectedSettings.unobservable,
     // Only cloud providers use the name.
     '--cluster-name',
     '--concurrent-cron-job-syncs',
@@ -75,7 +75,7 @@ export const kubeControllerManagerSettings = {
   ],
   accepted: diagnosticFlags,
   supportedValues: {
-    ...shared.supportedValues,
+    ...leaderElectedSettings.supportedValues,
     '--cluster-cidr': (value) => value.split(',').every(parseIpPrefix),
     '--node-cidr-mask-size': fitsPodRange(),
     '--node-cidr-mask-size-ipv4': fitsPodRange(4),

@@ -1,6 +1,6 @@
 // The settings of kube-scheduler.
 import { anyValue, contentType, diagnosticFlags, type SettingsDeclaration } from './declaration.ts';
-import { leaderElectedSettings as shared } from './leaderElected.ts';
+import { leaderElectedSettings } from './leaderElected.ts';
 
 /** The plugins that filter or score nodes. The others, such as DefaultPreemption, cannot be disabled. */
 const configurablePlugins =
@@ -8,7 +8,7 @@ const configurablePlugins =
 
 export const kubeSchedulerSettings = {
   simulated: [
-    ...shared.simulated,
+    ...leaderElectedSettings.simulated,
     '--config',
     'clientConnection.kubeconfig',
     'leaderElection.leaderElect',
@@ -23,9 +23,9 @@ export const kubeSchedulerSettings = {
     'profiles.plugins.score.enabled.weight',
     'profiles.schedulerName',
   ],
-  partial: shared.partial,
+  partial: leaderElectedSettings.partial,
   unobservable: [
-    ...shared.unobservable,
+    ...leaderElectedSettings.unobservable,
     'clientConnection.acceptContentTypes',
     'clientConnection.contentType',
     'parallelism',
@@ -35,7 +35,7 @@ export const kubeSchedulerSettings = {
   ],
   accepted: [...diagnosticFlags, 'enableContentionProfiling', 'enableProfiling'],
   supportedValues: {
-    ...shared.supportedValues,
+    ...leaderElectedSettings.supportedValues,
     'clientConnection.acceptContentTypes': contentType,
     'clientConnection.burst': '100',
     'clientConnection.contentType': contentType,

@@ -3,7 +3,7 @@ import type { TestExpression, Word } from 'unbash';
 import { expandArithmetic, expandToPattern, expandToRegex, expandToString, getArrayElement } from './expand.ts';
 import { reportArithmetic } from './frames.ts';
 import { compileGlob } from './patterns.ts';
-import { compilePosixRegex as posixPattern } from './regexp/index.ts';
+import { compilePosixRegex } from './regexp/index.ts';
 import type { ShellProgram } from './tasks.ts';
 import { printXtrace } from './tracing.ts';
 import type { Shell } from './types.ts';
@@ -102,7 +102,9 @@ function* binary(shell: Shell, operator: string, left: Word, right: Word, not: s
   if (operator === '=~') {
     const source = yield* expandToRegex(shell, right);
     yield* traceComparison(source);
-    const found = posixPattern(source, { extended: true }, { ignoreCase: shell.options.has('nocasematch') }).exec(a);
+    const found = compilePosixRegex(source, { extended: true }, { ignoreCase: shell.options.has('nocasematch') }).exec(
+      a,
+    );
     shell.match = found ? found.groups.map((text) => text ?? '') : [];
     return found !== undefined;
   }

@@ -19,7 +19,7 @@ import {
 } from '#linux/shell/index.ts';
 import { listenUntilKilled } from './backgroundProcesses.ts';
 import type { HostMachine } from './commandEnvironment.ts';
-import { createStubResolver, stubResolverAddress as nameServer } from './network/resolved.ts';
+import { createStubResolver, stubResolverAddress } from './network/resolved.ts';
 import { startPacketCapture } from './packetCapture.ts';
 
 export const isLocalAddress = (address: string, machine: HostMachine): boolean =>
@@ -131,7 +131,7 @@ function transmitDirectly(
 
 /** Whether the destination is the host's systemd-resolved stub, which serves only local clients. */
 const isStubResolver = ({ host }: HostMachine, { address, port }: { address: string; port: number }): boolean =>
-  address === nameServer && port === 53 && host.units['systemd-resolved']?.active === 'active';
+  address === stubResolverAddress && port === 53 && host.units['systemd-resolved']?.active === 'active';
 
 /** The kubelet's response on its healthz port. */
 const respondToHealthz = ({ path }: WebRequest): WebResponse =>

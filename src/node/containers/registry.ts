@@ -3,7 +3,7 @@
 import { countTypingErrors } from '#lib/formats/editDistance.ts';
 import { parseImageReference, shortRepositoryOf } from '#lib/formats/imageReference.ts';
 import { memoizeByText } from '#lib/memoize.ts';
-import { seededBytes as chance } from '#lib/sim/index.ts';
+import { seededBytes } from '#lib/sim/index.ts';
 import { textBefore } from '#lib/strings.ts';
 import { explainMissingImage, formatImageNotice, formatSandboxImageNotice } from '#lib/unsimulated/index.ts';
 import { type Image, type ImageRepository, unknownImage } from './images/image.ts';
@@ -63,7 +63,7 @@ export interface RegistryImage {
   isPlaceholder?: true;
 }
 
-const hex = memoizeByText((text: string): string => Buffer.from(chance(32, 'digest', text)).toString('hex'));
+const hex = memoizeByText((text: string): string => Buffer.from(seededBytes(32, 'digest', text)).toString('hex'));
 
 /**
  * Returns the error suffix for a repository name with uppercase letters. A bare name is a Docker official image, under

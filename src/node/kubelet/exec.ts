@@ -2,7 +2,7 @@
 
 import { createApiError, internalError } from '#kubernetes/apimachinery/status.ts';
 import type { Container } from '#kubernetes/apis/types.ts';
-import type { ExecResponse as Answer } from '#kubernetes/client/index.ts';
+import type { ExecResponse } from '#kubernetes/client/index.ts';
 import { getOwn } from '#lib/json.ts';
 import { seededHex } from '#lib/sim/index.ts';
 import {
@@ -55,7 +55,7 @@ interface StreamProgress {
   isInterrupted?: true;
 }
 
-export type KubeletExecResult = Answer<ContainerShellSession, StreamProgress>;
+export type KubeletExecResult = ExecResponse<ContainerShellSession, StreamProgress>;
 
 /** How far to simulate a command that does not exit, in milliseconds. */
 const horizon = 24 * 3600_000;

@@ -1,7 +1,7 @@
 // A fake app backend for screen tests: three in-memory labs and a shell that supports two commands.
 
 import { loadTranslations } from '#app/content/translations.ts';
-import type { AppDeps, AppShell, Running, TerminalWindow } from '#app/ui/appDeps.ts';
+import type { AppDeps, AppShell, RunningCommandLine, TerminalWindow } from '#app/ui/appDeps.ts';
 import type { CheckResult, DocsPage, Lab, LabScore } from '#practice/labs/index.ts';
 import type { ClusterOverview } from '#practice/live/dashboard/index.ts';
 import { DocsCatalog, type OpenLab, type Session, type WorkedSolution } from '#practice/session/index.ts';
@@ -192,7 +192,7 @@ export class FakeShell implements AppShell {
     return `~/${name} on base`;
   }
 
-  run(line: string, { write, edit }: TerminalWindow): Running {
+  run(line: string, { write, edit }: TerminalWindow): RunningCommandLine {
     this.lines.push(line);
     let unread = '';
     const ended = (status: number) => ({

@@ -30,17 +30,16 @@ export function start(
   args: string[] = [],
   variables: Record<string, string> = {},
 ) {
-  const { NODE_EXTRA_CA_CERTS: _, ...env } = process.env as Record<string, string>;
   const child = (pty as NonNullable<typeof pty>).spawn(node, [programs['cka-lab'], ...args], {
     cols: columns,
     rows,
     cwd: home,
     env: {
-      ...env,
+      ...(process.env as Record<string, string>),
       CKA_LAB_HOME: join(home, 'lab'),
       TERM: 'xterm-256color',
       LC_ALL: 'C.UTF-8',
-      PATH: `${home}:${env.PATH}`,
+      PATH: `${home}:${process.env.PATH}`,
       ...variables,
     },
   });

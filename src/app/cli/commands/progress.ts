@@ -1,12 +1,11 @@
 // cka-lab progress: shows, exports and imports the user's progress.
 import { statSync } from 'node:fs';
-import { errorCode, errorMessage } from '#lib/errors.ts';
+import { errorCode, errorMessage, ignoreErrors } from '#lib/errors.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { SessionError } from '#practice/session/index.ts';
 import { isProgressExport } from '#practice/session/progressExport.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { overwriteFile } from '../../store/atomicWrite.ts';
-import { ignoreErrors } from '../../store/attempts/journal.ts';
 import { confirmRealChange } from '../../system/confirm.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { readUserFile, readUserInput } from '../../system/userFile.ts';

@@ -3,13 +3,13 @@
 
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
+import { ignoreErrors } from '#lib/errors.ts';
 import { type CheckResult, type Lab, withLocalPaths } from '#practice/labs/index.ts';
 import { type OpenLab, printable } from '#practice/session/index.ts';
 import { listMissingFiles, type RequiredFile } from '#practice/session/labs/missingFiles.ts';
 import { withSlashes } from '../../editor/names.ts';
 import { createDiskSessionStore } from '../../session/diskSessionStore.ts';
 import { keptFilesDirectory } from '../../session/workDirectory.ts';
-import { ignoreErrors } from '../../store/attempts/journal.ts';
 import { detectLabShell } from '../../system/callingShell.ts';
 import { labHome } from '../../system/home.ts';
 import { quoteShellArgument } from '../../system/invocation.ts';

@@ -1,5 +1,6 @@
 // Follows a container's log over HTTP, streaming new output until the container exits.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import type { ApiRequest, Transport } from '#kubernetes/client/index.ts';
 import type { Json } from '#lib/json.ts';
@@ -73,7 +74,7 @@ export async function followLog(
   };
   write(first);
   while (!isOver && left > 0 && !response.destroyed) {
-    await new Promise((resolve) => setTimeout(resolve, pollIntervalMs));
+    await sleep(pollIntervalMs);
     isOver = await serverContext.turns
       .enqueue((cluster) =>
         history.replacements === replacements

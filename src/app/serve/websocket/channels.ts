@@ -44,10 +44,7 @@ export const createSpdyChannels =
   (socket: Duplex, head: Buffer, expected: number): OpenChannels =>
   (events) => {
     const streams = new Map<number, number>();
-    let open: () => void = () => {};
-    const ready = new Promise<void>((resolve) => {
-      open = resolve;
-    });
+    const { promise: ready, resolve: open } = Promise.withResolvers<void>();
     const channelOf = (stream: number): number => [...streams].find(([, each]) => each === stream)?.[0] ?? -1;
     const connection = new SpdyConnection(
       (bytes) => socket.write(bytes),

@@ -1,5 +1,7 @@
 // exec and attach for external clients: relays stdin, output and the exit status over the connection's channels.
+
 import type { IncomingMessage } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { queryFlag } from '#kubernetes/apiserver/route.ts';
 import { type ExecResponse, endOfInputKey } from '#kubernetes/client/index.ts';
@@ -110,7 +112,7 @@ export class RemoteCommandSession {
 
   private async until(instant: number): Promise<void> {
     for (let left = instant - this.front.turns.now; left > 0 && !this.isClosed; left = instant - this.front.turns.now)
-      await new Promise((resolve) => setTimeout(resolve, Math.min(left, pollIntervalMs)));
+      await sleep(Math.min(left, pollIntervalMs));
   }
 
   private async show({ output, endsAt, exitCode }: ExecStepResult): Promise<void> {
@@ -164,7 +166,7 @@ export class RemoteCommandSession {
       this.front.turns.enqueue((cluster) => readLogSnapshot(requireTransport(this.front, cluster), request));
     let seen = await next();
     while (seen.isRunning && !this.isClosed) {
-      await new Promise((resolve) => setTimeout(resolve, pollIntervalMs));
+      await sleep(pollIntervalMs);
       const now = await next();
       if (now.text.startsWith(seen.text))
         this.send(

@@ -2,7 +2,6 @@
 // its checksum.
 import { appendFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { tryOr } from '#lib/errors.ts';
 import type { AttemptEvent } from '#practice/review/record.ts';
 import { checksum } from '../checksum.ts';
 
@@ -60,6 +59,3 @@ export function appendEvent(directory: string, event: AttemptEvent): number {
   appendFileSync(path, bytes);
   return bytes.length;
 }
-
-/** Recording must never fail the user's command, so any error only leaves the record incomplete. */
-export const ignoreErrors = <Result>(action: () => Result): Result | undefined => tryOr(action, undefined);

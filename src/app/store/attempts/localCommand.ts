@@ -3,12 +3,12 @@
 import { existsSync } from 'node:fs';
 import { basename, isAbsolute, parse, relative, resolve, sep } from 'node:path';
 import type { KubectlEnvironment } from '#clients/kubectl/index.ts';
+import { ignoreErrors } from '#lib/errors.ts';
 import { toBytes } from '#lib/formats/bytes.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
 import { needsQuotes, singleQuoted } from '#lib/formats/stringFormat.ts';
 import type { Program, WaitResult } from '#lib/sim/index.ts';
 import { userHomeDirectory } from '../../system/home.ts';
-import { ignoreErrors } from './journal.ts';
 import type { StepRecorder } from './stepRecorder.ts';
 
 const isWithin = (directory: string, path: string): boolean => path === directory || path.startsWith(directory + sep);

@@ -1,12 +1,14 @@
 // The saved cluster states of an attempt, in one file of compressed blocks. A state's key is the offset of its block.
 // The first block holds a whole packed cluster, and the others refer to its lines by number. If the first block is
 // damaged, later blocks hold whole clusters too.
+
 import { appendFileSync, closeSync, openSync, readSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { ignoreErrors } from '#lib/errors.ts';
 import type { StateKey } from '#practice/review/record.ts';
 import { writeWithFreedSpace } from '../freeSpace.ts';
-import { ignoreErrors, sizeOfFile } from './journal.ts';
+import { sizeOfFile } from './journal.ts';
 
 /** A file of this size accepts only the final state. It holds several hundred states. */
 const maxStatesSize = 24 * 1024 * 1024;

@@ -5,12 +5,13 @@ import type { Cluster, ClusterState } from '#cluster/index.ts';
 import type { AttemptTag } from '#cluster/state.ts';
 import type { ApiRequest, ApiResponse, Transport } from '#kubernetes/client/index.ts';
 import { EffectLog } from '#lib/effects.ts';
+import { ignoreErrors } from '#lib/errors.ts';
 import { stripStyles } from '#lib/formats/printable.ts';
 import type { AttemptEventBody, StepEvent, StepOrigin } from '#practice/review/record.ts';
 import { logRequest } from '#practice/terminal/requestEffects.ts';
 import { packCluster } from '../pack.ts';
 import { trackSandbox, watchClusterState } from './changes.ts';
-import { appendEvent, attemptDirectory, ignoreErrors, journalPath, sizeOfFile } from './journal.ts';
+import { appendEvent, attemptDirectory, journalPath, sizeOfFile } from './journal.ts';
 import { appendState } from './states.ts';
 import { recordWorkFiles } from './workFiles.ts';
 

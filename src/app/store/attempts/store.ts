@@ -1,8 +1,10 @@
 // Stores the records of attempts in the lab home, one numbered directory each. The oldest are deleted to make room.
 // Creating, entering, leaving and closing a record are part of the transaction in progress.
+
 import { accessSync, chmodSync, constants, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterState } from '#cluster/index.ts';
+import { ignoreErrors } from '#lib/errors.ts';
 import { decodeText } from '#lib/formats/encoding.ts';
 import type {
   AttemptEvent,
@@ -34,7 +36,6 @@ import {
   decodeJournal,
   decodeLine,
   encodeLine,
-  ignoreErrors,
   journalPath,
   maxJournalSize,
   sizeOfFile,

@@ -1,5 +1,5 @@
 // The boxes on the screen that respond to the mouse or show the cursor. Their positions come from Ink's layout.
-import type { DOMElement } from 'ink';
+import { type DOMElement, measureElement } from 'ink';
 import type { CursorPosition } from '../tty/screen.ts';
 
 /** Positions are relative to the region's top left cell. */
@@ -31,20 +31,12 @@ export interface Pane {
 /** The lines that one step of the mouse wheel scrolls. */
 export const wheelLines = 3;
 
-const listAncestors = (node: DOMElement | undefined): DOMElement[] =>
-  node ? [...listAncestors(node.parentNode), node] : [];
+const findRoot = (node: DOMElement | undefined): DOMElement | undefined =>
+  node?.parentNode ? findRoot(node.parentNode) : node;
 
 function locate(node: DOMElement, { wrappedRows = [], names = [] }: RegionOptions): Required<Pane> {
-  const path = listAncestors(node);
-  const y = path.reduce((sum, { yogaNode }) => sum + (yogaNode?.getComputedTop() ?? 0), 0);
-  return {
-    x: path.reduce((sum, { yogaNode }) => sum + (yogaNode?.getComputedLeft() ?? 0), 0),
-    y,
-    width: node.yogaNode?.getComputedWidth() ?? 0,
-    height: node.yogaNode?.getComputedHeight() ?? 0,
-    wrappedRows: wrappedRows.map((row) => y + row),
-    names,
-  };
+  const { x, y, width, height } = measureElement(node);
+  return { x, y, width, height, wrappedRows: wrappedRows.map((row) => y + row), names };
 }
 
 const listInPaintOrder = (node: DOMElement): DOMElement[] => [
@@ -63,7 +55,7 @@ export class Regions {
 
   /** Returns the topmost region at the position that has the option. */
   find({ x, y }: CursorPosition, option: keyof RegionOptions): (RegionOptions & { pane: Pane }) | undefined {
-    const [root] = listAncestors([...this.all.keys()][0]);
+    const root = findRoot([...this.all.keys()][0]);
     for (const node of root ? listInPaintOrder(root).reverse() : []) {
       const options = this.all.get(node);
       if (!options?.[option]) continue;

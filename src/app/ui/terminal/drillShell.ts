@@ -2,7 +2,7 @@
 // cluster and the shell behind it are replaced for each drill.
 import { EffectLog } from '#lib/effects.ts';
 import type { DrillRunner, DrillView } from '#practice/session/index.ts';
-import type { AppShell, Running, TerminalWindow } from '../appDeps.ts';
+import type { AppShell, RunningCommandLine, TerminalWindow } from '../appDeps.ts';
 
 /** Whether the line is the request to give up. It is not passed to bash. */
 const isGiveUp = (line: string): boolean => line.trim() === '?';
@@ -97,7 +97,7 @@ export class DrillShell implements AppShell {
     }
   }
 
-  run(line: string, window: TerminalWindow): Running {
+  run(line: string, window: TerminalWindow): RunningCommandLine {
     clearTimeout(this.reminder);
     if (!isGiveUp(line) && !isHintRequest(line) && !this.isPaused) return this.runWithTimerHeld(line, window);
     const done = Promise.resolve({ status: 0, unread: '' });
@@ -105,7 +105,7 @@ export class DrillShell implements AppShell {
   }
 
   /** The timer continues when the line ends, or as soon as the user types into the command or an editor. */
-  private runWithTimerHeld(line: string, window: TerminalWindow): Running {
+  private runWithTimerHeld(line: string, window: TerminalWindow): RunningCommandLine {
     const release = <Result>(action: () => Result): Result => {
       this.drills.holdTimer(false);
       return action();

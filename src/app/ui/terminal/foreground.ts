@@ -1,5 +1,5 @@
 // The foreground command, which owns the window and the keyboard until it exits.
-import type { AppShell, Running, TerminalWindow } from '../appDeps.ts';
+import type { AppShell, RunningCommandLine, TerminalWindow } from '../appDeps.ts';
 import type { TerminalDisplay } from './display.ts';
 import type { EditedLine } from './lineEditor.ts';
 import { PromptLineReader } from './lineReader.ts';
@@ -11,7 +11,7 @@ export interface UnreadInput {
 }
 
 export class ForegroundCommand {
-  private running: Running | undefined;
+  private running: RunningCommandLine | undefined;
   /** Lines entered while the command runs, which the arrow keys can recall. */
   private answers: string[] = [];
   /** Whether input is hidden, as for a password. */

@@ -9,7 +9,7 @@ import { createRenderContext } from '../engine/render.ts';
 import { formatHelmError, wrapHelmError } from '../errors.ts';
 import { createLogger, log } from '../log.ts';
 import { parseOutputFormat } from '../output.ts';
-import { type HelmInstallOptions, install as make } from '../releases/install.ts';
+import { type HelmInstallOptions, install as installRelease } from '../releases/install.ts';
 import { checkExclusiveFlags, parseDryRunFlag, parseLabelsFlag, parseRenderFlags } from '../releases/options.ts';
 import { printRelease } from '../releases/printRelease.ts';
 import type { HelmRelease } from '../releases/release.ts';
@@ -81,7 +81,7 @@ export function* runInstall(
 ): Program<HelmRelease> {
   const { chart, values } = yield* loadChartAndValues(call, reference);
   checkInstallable(chart);
-  const release = yield* make(
+  const release = yield* installRelease(
     options.dryRun === 'client' ? createReleaseContext(call) : connectOrLog(call),
     name,
     chart,

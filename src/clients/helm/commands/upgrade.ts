@@ -7,7 +7,7 @@ import { checkExclusiveFlags, parseDryRunFlag, parseLabelsFlag, parseRenderFlags
 import { printRelease } from '../releases/printRelease.ts';
 import { connectReleaseContext, parseWaitOptions, type ReleaseContext } from '../releases/releaseContext.ts';
 import { ReleaseNotFound } from '../releases/storage.ts';
-import { upgrade as bringForward, type HelmUpgradeOptions } from '../releases/upgrade.ts';
+import { type HelmUpgradeOptions, upgrade as upgradeRelease } from '../releases/upgrade.ts';
 import { readInstallOptions, runInstall } from './install.ts';
 
 function valuesMode({ flags }: HelmCall): HelmUpgradeOptions['values'] {
@@ -72,7 +72,7 @@ export const upgrade: HelmCommand = {
     const { chart, values } = yield* loadChartAndValues(call, reference);
     releaseContext.releases.maxHistory = flags.changed('history-max') ? flags.int('history-max') : settings.maxHistory;
     try {
-      const release = yield* bringForward(releaseContext, name, chart, values, options);
+      const release = yield* upgradeRelease(releaseContext, name, chart, values, options);
       if (isTable) print(`Release ${JSON.stringify(name)} has been upgraded. Happy Helming!\n`);
       printRelease(call, release, { all: settings.debug, hideNotes });
     } catch (error) {

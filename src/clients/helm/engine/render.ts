@@ -1,6 +1,6 @@
 // Renders a chart with the user's values into manifests, hooks, notes and CRDs.
 import { errorMessage } from '#lib/errors.ts';
-import { seededBytes as randomBytes } from '#lib/sim/index.ts';
+import { seededBytes } from '#lib/sim/index.ts';
 import { chartFileText, chartFullPath, crdsOf, type HelmLogger } from '../chart/chart.ts';
 import { processDependencies } from '../chart/dependencies.ts';
 import type { Chart } from '../chart/types.ts';
@@ -51,7 +51,7 @@ export class RenderError extends Error {
 /** Creates a deterministic source of random bytes, seeded with the current time and a call counter. */
 function createRandomSource(now: () => number): (length: number) => Uint8Array {
   let callCount = 0;
-  return (length) => randomBytes(length, now(), callCount++);
+  return (length) => seededBytes(length, now(), callCount++);
 }
 
 export const createRenderContext = ({

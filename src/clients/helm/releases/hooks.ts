@@ -2,13 +2,13 @@
 // policy.
 
 import { byCodePoint, parseYaml } from '#kubernetes/apimachinery/index.ts';
-import { errorMessage, toError } from '#lib/errors.ts';
+import { errorMessage, ignoreErrors, toError } from '#lib/errors.ts';
 import type { Program } from '../call.ts';
 import { createAll, deleteAll, joinErrors } from '../kube/apply.ts';
 import { waitForHook, waitUntilDeleted } from '../kube/wait.ts';
 import { currentTimestamp } from '../timestamps.ts';
 import type { HelmRelease, ReleaseHook } from './release.ts';
-import { type HelmWaitOptions, ignoreErrors, type ReleaseContext } from './releaseContext.ts';
+import type { HelmWaitOptions, ReleaseContext } from './releaseContext.ts';
 
 export type HookEvent =
   | 'pre-install'

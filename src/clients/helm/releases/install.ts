@@ -1,7 +1,7 @@
 // Installs a chart as a release. Mirrors Helm's pkg/action/install.go.
 
 import { byCodePoint, isReason, toYaml } from '#kubernetes/apimachinery/index.ts';
-import { errorMessage, toError, tryOr, withErrorPrefix } from '#lib/errors.ts';
+import { errorMessage, ignoreErrors, toError, tryOr, withErrorPrefix } from '#lib/errors.ts';
 import type { Program } from '../call.ts';
 import { chartFileText, crdsOf } from '../chart/chart.ts';
 import type { Chart, ChartFile } from '../chart/types.ts';
@@ -16,13 +16,7 @@ import { toChartRecord } from './chartRecord.ts';
 import { runHooks } from './hooks.ts';
 import { findAdoptableResources } from './ownership.ts';
 import type { HelmRelease } from './release.ts';
-import {
-  type HelmWaitOptions,
-  ignoreErrors,
-  type ReleaseContext,
-  setReleaseStatus,
-  validateReleaseName,
-} from './releaseContext.ts';
+import { type HelmWaitOptions, type ReleaseContext, setReleaseStatus, validateReleaseName } from './releaseContext.ts';
 import { type HelmDryRunMode, type ReleaseRenderOptions, renderRelease } from './rendering.ts';
 import { systemLabels } from './storage.ts';
 import { uninstall } from './uninstall.ts';

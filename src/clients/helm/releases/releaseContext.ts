@@ -77,12 +77,3 @@ export function findRelease(
 export function setReleaseStatus(release: HelmRelease, status: ReleaseStatus, description: string): void {
   release.info = { ...release.info, status, description };
 }
-
-/** Runs a best-effort action and ignores its errors, typically because an earlier error is being reported. */
-export function ignoreErrors(action: () => void): void {
-  try {
-    action();
-  } catch {
-    // Ignored so that it does not mask an earlier error.
-  }
-}

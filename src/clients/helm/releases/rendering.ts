@@ -4,7 +4,7 @@ import { clientReleaseOf } from '../../kubectl/environment.ts';
 import type { Chart } from '../chart/types.ts';
 import { defaultCapabilitiesOf, type HelmCapabilities } from '../engine/capabilities.ts';
 import { addSourceHeader, type HelmManifest } from '../engine/manifests.ts';
-import { type ReleaseOptions, type HelmHook as RenderedHook, renderChart } from '../engine/render.ts';
+import { type HelmHook, type ReleaseOptions, renderChart } from '../engine/render.ts';
 import { discoverApiVersions, lookupResource } from '../kube/templateQueries.ts';
 import { createLogger } from '../log.ts';
 import type { HelmValues } from '../values/index.ts';
@@ -41,7 +41,7 @@ const toReleaseHook = ({
   weight,
   deletePolicies,
   outputLogPolicies,
-}: RenderedHook): ReleaseHook => ({
+}: HelmHook): ReleaseHook => ({
   name,
   kind,
   path: source,

@@ -1,5 +1,5 @@
 // Rolls a release back to an earlier revision. Mirrors Helm's pkg/action/rollback.go.
-import { errorMessage } from '#lib/errors.ts';
+import { errorMessage, ignoreErrors } from '#lib/errors.ts';
 import type { Program } from '../call.ts';
 import { deleteAll, type HelmApplyOptions, joinErrors, updateAll } from '../kube/apply.ts';
 import { type ResourceInfo, withOwnershipMetadata } from '../kube/client.ts';
@@ -8,13 +8,7 @@ import { log } from '../log.ts';
 import { currentTimestamp } from '../timestamps.ts';
 import { runHooks } from './hooks.ts';
 import type { HelmRelease } from './release.ts';
-import {
-  type HelmWaitOptions,
-  ignoreErrors,
-  type ReleaseContext,
-  setReleaseStatus,
-  validateReleaseName,
-} from './releaseContext.ts';
+import { type HelmWaitOptions, type ReleaseContext, setReleaseStatus, validateReleaseName } from './releaseContext.ts';
 
 export interface HelmRollbackOptions extends HelmWaitOptions {
   /** The target revision. 0 selects the one before the current revision. */

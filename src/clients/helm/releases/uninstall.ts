@@ -1,20 +1,14 @@
 // Uninstalls a release. Mirrors Helm's pkg/action/uninstall.go.
 
 import { parseYaml, yamlDocuments } from '#kubernetes/apimachinery/index.ts';
-import { errorMessage, toError } from '#lib/errors.ts';
+import { errorMessage, ignoreErrors, toError } from '#lib/errors.ts';
 import type { Program } from '../call.ts';
 import { deleteAll, joinErrors } from '../kube/apply.ts';
 import { waitUntilDeleted } from '../kube/wait.ts';
 import { currentTimestamp } from '../timestamps.ts';
 import { runHooks } from './hooks.ts';
 import { type HelmRelease, sortNewestFirst } from './release.ts';
-import {
-  type HelmWaitOptions,
-  ignoreErrors,
-  type ReleaseContext,
-  setReleaseStatus,
-  validateReleaseName,
-} from './releaseContext.ts';
+import { type HelmWaitOptions, type ReleaseContext, setReleaseStatus, validateReleaseName } from './releaseContext.ts';
 
 export interface HelmUninstallOptions extends HelmWaitOptions {
   cascade: 'Background' | 'Foreground' | 'Orphan';

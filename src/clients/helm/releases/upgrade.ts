@@ -1,5 +1,5 @@
 // Upgrades a release to a new chart or new values. Mirrors Helm's pkg/action/upgrade.go.
-import { errorMessage, toError, withErrorPrefix } from '#lib/errors.ts';
+import { errorMessage, ignoreErrors, toError, withErrorPrefix } from '#lib/errors.ts';
 import { deepCopy } from '#lib/json.ts';
 import type { Program } from '../call.ts';
 import type { Chart } from '../chart/types.ts';
@@ -16,13 +16,7 @@ import { runHooks } from './hooks.ts';
 import { rejectSystemLabels } from './install.ts';
 import { findAdoptableResources } from './ownership.ts';
 import { type HelmRelease, isPending, sortNewestFirst } from './release.ts';
-import {
-  type HelmWaitOptions,
-  ignoreErrors,
-  type ReleaseContext,
-  setReleaseStatus,
-  validateReleaseName,
-} from './releaseContext.ts';
+import { type HelmWaitOptions, type ReleaseContext, setReleaseStatus, validateReleaseName } from './releaseContext.ts';
 import { type HelmDryRunMode, type ReleaseRenderOptions, renderRelease } from './rendering.ts';
 import { isServerSide, rollback } from './rollback.ts';
 import { NoDeployedReleases, ReleaseNotFound } from './storage.ts';

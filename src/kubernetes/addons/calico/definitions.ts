@@ -3,7 +3,7 @@
 import { type Json, mapValues } from '#lib/json.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { getDescribedSchema } from '../../apis/descriptions.ts';
-import { type CrdOptions, buildCrd as definitionOf, freeFormSchema } from '../definitions.ts';
+import { buildCrd, type CrdOptions, freeFormSchema } from '../definitions.ts';
 
 const open = freeFormSchema;
 const text = { type: 'string' };
@@ -13,7 +13,7 @@ const definition = ({
   hasStatus,
   ...kind
 }: Partial<CrdOptions> & Pick<CrdOptions, 'group' | 'kind'> & { schema?: Json; hasStatus?: boolean }): KubeObject =>
-  definitionOf({
+  buildCrd({
     version: 'v1',
     scope: 'Cluster',
     ...kind,

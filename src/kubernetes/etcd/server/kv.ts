@@ -3,6 +3,7 @@ import type {
   DeleteRangeRequest,
   DeleteRangeResponse,
   EtcdCompare,
+  EtcdKeyValue,
   EtcdWatchRequest,
   EtcdWatchResponse,
   PutRequest,
@@ -10,7 +11,6 @@ import type {
   RangeRequest,
   RangeResponse,
   ResponseOp,
-  EtcdKeyValue as Shown,
   TxnRequest,
   TxnResponse,
 } from '#lib/wire/etcd.ts';
@@ -30,7 +30,7 @@ const isInRange =
   ({ key: other }: { key: string }): boolean =>
     end === undefined ? other === key : other >= key && (endOf(end) === undefined || other < end);
 
-function toWireKeyValue({ bytesOf }: EtcdRequestContext, kv: KeyValue, keysOnly = false): Shown {
+function toWireKeyValue({ bytesOf }: EtcdRequestContext, kv: KeyValue, keysOnly = false): EtcdKeyValue {
   const { key, createRevision, modRevision, version, value, lease } = kv;
   return {
     key,

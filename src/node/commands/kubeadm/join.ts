@@ -13,7 +13,7 @@ import {
   controlPlaneJoinPhases,
   controlPlanePreparePhases,
   etcdJoinPhase,
-  formatControlPlaneJoinedMessage as goodbyeOfSecond,
+  formatControlPlaneJoinedMessage,
   runControlPlaneJoinPreflight,
 } from './joinControlPlane.ts';
 import { createBootstrapClient, getBootstrapKubeconfig, getJoinInitConfiguration, type JoinData } from './joinData.ts';
@@ -184,7 +184,9 @@ const join: CobraAction = function* ({ call, flags, args, path }) {
   const data: JoinData = { ...writer, own, ignored };
   yield* runPhases(phases, data, { skip: getSkippedPhases(flags, own.skipPhases), path });
   if (path === 'join')
-    call.out.push(own.controlPlane ? goodbyeOfSecond(yield* getJoinInitConfiguration(data)) : workerJoinedMessage);
+    call.out.push(
+      own.controlPlane ? formatControlPlaneJoinedMessage(yield* getJoinInitConfiguration(data)) : workerJoinedMessage,
+    );
 };
 
 export const actions: Readonly<Record<string, CobraAction>> = {

@@ -7,13 +7,13 @@ import { CriError, type ImageService } from '../../runtime/index.ts';
 import { type HostContainerRuntime, machineOf } from '../commandEnvironment.ts';
 import { connect } from '../crictl/connect.ts';
 import { callRuntime } from '../crictl/errors.ts';
-import { UrfaveCommandError as RuntimeFailure } from '../urfave/index.ts';
+import { UrfaveCommandError } from '../urfave/index.ts';
 
 export function connectCriRuntime(call: CommandCall, socket: string): HostContainerRuntime {
   try {
     return connect({ call }, socket, 'runtime');
   } catch (error) {
-    throw error instanceof RuntimeFailure
+    throw error instanceof UrfaveCommandError
       ? new CobraError(`failed to create new CRI runtime service: ${error.message}`)
       : error;
   }

@@ -12,7 +12,7 @@ import {
 } from '#linux/shell/index.ts';
 import { parseOpensslOptions, readOpensslInput } from './common.ts';
 import { OpensslError } from './errors.ts';
-import { formatOpensslName as nameText } from './names.ts';
+import { formatOpensslName } from './names.ts';
 import { readCertificate } from './x509Text.ts';
 
 const connectErrors = {
@@ -25,7 +25,7 @@ type VerifiedChain = ReturnType<typeof checkServerCertificate>;
 
 /** Formats the verification lines for stderr: the certificate's subject and any verification error. */
 function formatVerification({ chain, problem }: VerifiedChain): string {
-  const depth = `depth=0 ${nameText(readCertificate(chain[0] as string, '').subject)}\n`;
+  const depth = `depth=0 ${formatOpensslName(readCertificate(chain[0] as string, '').subject)}\n`;
   return problem
     ? `${depth}verify error:num=${problem.code}:${problem.words}\nverify return:1\n${depth}verify return:1\n`
     : `${depth}verify return:1\n`;
@@ -36,12 +36,12 @@ function formatHandshake({ chain, problem }: VerifiedChain, version: string): st
   const { subject, issuer } = readCertificate(own, '');
   const links = chain.map((pem, i) => {
     const each = readCertificate(pem, '');
-    return ` ${i} s:${nameText(each.subject)}\n   i:${nameText(each.issuer as typeof each.subject)}\n`;
+    return ` ${i} s:${formatOpensslName(each.subject)}\n   i:${formatOpensslName(each.issuer as typeof each.subject)}\n`;
   });
   const read = chain.reduce((sum, pem) => sum + Math.round(pem.length * 0.72), 600);
   return [
     `---\nCertificate chain\n${links.join('')}`,
-    `---\nServer certificate\n${own}\nsubject=${nameText(subject)}\nissuer=${nameText(issuer as typeof subject)}\n`,
+    `---\nServer certificate\n${own}\nsubject=${formatOpensslName(subject)}\nissuer=${formatOpensslName(issuer as typeof subject)}\n`,
     `---\nNo client certificate CA names sent\nPeer signing digest: SHA256\nPeer signature type: RSA-PSS\nServer Temp Key: X25519, 253 bits\n`,
     `---\nSSL handshake has read ${read} bytes and written 382 bytes\n${problem ? `Verification error: ${problem.words}` : 'Verification: OK'}\n`,
     `---\nNew, TLSv${version}, Cipher is ${cipherOf(version)}\nServer public key is 2048 bit\nSecure Renegotiation IS NOT supported\nCompression: NONE\nExpansion: NONE\nNo ALPN negotiated\nEarly data was not sent\n`,

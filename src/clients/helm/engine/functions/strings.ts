@@ -4,7 +4,7 @@ import { byCodePoint, goQuote } from '#lib/go/goFormat.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { goText } from '#lib/go/goPrintf.ts';
 import { checkTemplateOutput } from '#lib/go/goTemplateErrors.ts';
-import { type GoFunction, goStringSlice, isList, isNil, goStringMap as textsByName } from '#lib/go/goValues.ts';
+import { type GoFunction, goStringMap, goStringSlice, isList, isNil } from '#lib/go/goValues.ts';
 import type { Json } from '#lib/json.ts';
 import { kebabCase, pascalCase, snakeCase, swapCase } from './cases.ts';
 
@@ -78,7 +78,7 @@ function split(separator: string, text: string, limit = -1): string[] {
 }
 
 const toIndexedMap = (parts: readonly string[]): Record<string, string> =>
-  textsByName(Object.fromEntries(parts.map((part, i) => [`_${i}`, part])));
+  goStringMap(Object.fromEntries(parts.map((part, i) => [`_${i}`, part])));
 
 function repeatString(count: number, text: string): string {
   if (count < 0) throw new Error('strings: negative Repeat count');

@@ -2,12 +2,12 @@
 import type { Json } from '#lib/json.ts';
 import type { StoredObject } from '../../../apimachinery/object.ts';
 import type { Namespace, Secret } from '../../../apis/types.ts';
-import { type BackendResources as KnownServices, type ResolvedBackend, resolveBackendRef } from './backends.ts';
+import { type BackendResources, type ResolvedBackend, resolveBackendRef } from './backends.ts';
 import { falseCondition, type GatewayCondition, trueCondition } from './conditions.ts';
 import { intersectHostnames } from './hostnames.ts';
 import { allowsRoutesFrom, buildListeners, type GraphListener } from './listeners.ts';
 
-export interface GatewayResources extends KnownServices {
+export interface GatewayResources extends BackendResources {
   gateways: readonly StoredObject[];
   routes: readonly StoredObject[];
   secrets: readonly Secret[];

@@ -6,7 +6,7 @@ import { isDNS1123Label, isValidLabelValue } from '../../../apimachinery/names.t
 import { parseQuantity } from '../../../apimachinery/quantity.ts';
 import { ipWarnings } from '../../support/ip.ts';
 import { betaNodeLabels } from '../../support/nodeLabels.ts';
-import { fractionalByteWarnings as claimAmount } from '../../support/quantities.ts';
+import { fractionalByteWarnings } from '../../support/quantities.ts';
 import { sortedEntries } from '../../validation/labels.ts';
 import { containersOf } from './context.ts';
 import { overlapWarnings } from './overlaps.ts';
@@ -112,7 +112,7 @@ function volumeWarnings(spec: Json, at: FieldPath): string[] {
         .filter(([source]) => volume[source])
         .map(([, field, text]) => `${where.child(field)}: ${text}`),
       ...['requests', 'limits'].flatMap((kind) =>
-        claimAmount(
+        fractionalByteWarnings(
           String(where.child('ephemeral', 'volumeClaimTemplate', 'spec', 'resources', kind).key('storage')),
           claim?.resources?.[kind]?.storage,
         ),

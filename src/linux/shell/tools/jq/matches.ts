@@ -1,6 +1,6 @@
 // Regular expressions in jq: match, test, split.
 import { getOwn } from '#lib/json.ts';
-import { characterCount as points } from '../../bytes.ts';
+import { characterCount } from '../../bytes.ts';
 import { type CompiledRegex, compilePerlRegex, isPatternError } from '../../regexp/index.ts';
 import type { JqEvaluator } from './evaluator.ts';
 import type { JqOutputs } from './items.ts';
@@ -52,17 +52,17 @@ function* matches(text: JqValue, source: JqValue, flags: JqValue): Generator<JqV
   for (const { index, end, groups } of pattern.all(text)) {
     if (skipsEmpty && end === index) continue;
     const captures = groups.slice(1).map((group, i): JqValue => {
-      const offset = group === undefined ? -1 : points(text.slice(0, text.indexOf(group, index)));
+      const offset = group === undefined ? -1 : characterCount(text.slice(0, text.indexOf(group, index)));
       return new Map<string, JqValue>([
         ['offset', offset],
-        ['length', group === undefined ? 0 : points(group)],
+        ['length', group === undefined ? 0 : characterCount(group)],
         ['string', group ?? null],
         ['name', names.get(i + 1) ?? null],
       ]);
     });
     yield new Map<string, JqValue>([
-      ['offset', points(text.slice(0, index))],
-      ['length', points(text.slice(index, end))],
+      ['offset', characterCount(text.slice(0, index))],
+      ['length', characterCount(text.slice(index, end))],
       ['string', text.slice(index, end)],
       ['captures', captures],
     ]);

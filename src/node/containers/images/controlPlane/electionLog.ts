@@ -4,7 +4,7 @@ import { type Instant, seededInt } from '#lib/sim/index.ts';
 import type { ApiClientStatus } from '#linux/host/index.ts';
 import type { ContainerStartContext, ProgramLogLine } from '../../program.ts';
 import { resolveKubernetesVersion } from '../kubernetesVersions.ts';
-import { buildKlogLine as line } from './program.ts';
+import { buildKlogLine } from './program.ts';
 
 /** The ways in which the two programs' logs differ. */
 export interface ElectionLogProfile {
@@ -61,7 +61,7 @@ function reflectorErrorLines(
     for (const [i, watched] of watches.entries()) {
       const err = `failed to list *v1.${watched.kind}: ${formatListError(status, watched)}`;
       const message = `"Failed to watch" err=${quoted(err)} logger="UnhandledError" reflector="k8s.io/client-go/informers/factory.go:177" type="*v1.${watched.kind}"`;
-      lines.push(line(at + i, 'E', `reflector.go:227 ${message}`));
+      lines.push(buildKlogLine(at + i, 'E', `reflector.go:227 ${message}`));
     }
   }
   return lines;
@@ -89,7 +89,7 @@ function leaseErrorLines(
   const err = quoted(errorOf(status, pathOf(lock)));
   const lines: ProgramLogLine[] = [];
   for (let at = status.at; at < until; at += isLeader ? 2_000 : 2_000 + seededInt(2_400, ...key, at))
-    lines.push(line(at, 'E', `leaderelection.go:${sources[says]} ${quoted(says)} err=${err} lock="${lock}"`));
+    lines.push(buildKlogLine(at, 'E', `leaderelection.go:${sources[says]} ${quoted(says)} err=${err} lock="${lock}"`));
   return lines;
 }
 
@@ -100,8 +100,8 @@ function leaseAcquiredLines(
 ): ProgramLogLine[] {
   const event = `event.go:389 "Event occurred" object="${lock}" fieldPath="" kind="Lease" apiVersion="coordination.k8s.io/v1" type="Normal" reason="LeaderElection" message="${identity} became leader"`;
   return [
-    line(at + 2, 'I', `leaderelection.go:272 "Successfully acquired lease" lock="${lock}"`),
-    ...(logsEvents ? [line(at + 3, 'I', event)] : []),
+    buildKlogLine(at + 2, 'I', `leaderelection.go:272 "Successfully acquired lease" lock="${lock}"`),
+    ...(logsEvents ? [buildKlogLine(at + 3, 'I', event)] : []),
   ];
 }
 
@@ -115,7 +115,7 @@ function leaseLostLines(
   const failed =
     releasesLease && error !== undefined
       ? [
-          line(
+          buildKlogLine(
             at,
             'E',
             `leaderelection.go:323 "error retrieving resource lock" err=${quoted(errorOf(status, pathOf(lock)))} lock="${lock}"`,
@@ -123,9 +123,13 @@ function leaseLostLines(
         ]
       : [];
   return [
-    line(at, 'I', `leaderelection.go:304 "Failed to renew lease" lock="${lock}" err="context deadline exceeded"`),
+    buildKlogLine(
+      at,
+      'I',
+      `leaderelection.go:304 "Failed to renew lease" lock="${lock}" err="context deadline exceeded"`,
+    ),
     ...failed,
-    ...lost.map(([severity, text]) => line(at, severity, text)),
+    ...lost.map(([severity, text]) => buildKlogLine(at, severity, text)),
   ];
 }
 
@@ -144,13 +148,15 @@ export function createElectionLog(
   const lock = `${lease?.namespace}/${lease?.name}`;
   const isElected = lease !== undefined;
   const attempting = (at: Instant): ProgramLogLine[] =>
-    isElected ? [line(at, 'I', `leaderelection.go:258 "Attempting to acquire leader lease..." lock="${lock}"`)] : [];
+    isElected
+      ? [buildKlogLine(at, 'I', `leaderelection.go:258 "Attempting to acquire leader lease..." lock="${lock}"`)]
+      : [];
   const isFirst = (is: ApiClientStatus['is'], i: number): boolean => statuses.findIndex((each) => each.is === is) === i;
 
   function linesOf(status: ApiClientStatus, i: number, end: Instant): ProgramLogLine[] {
     if (status.is === 'synced')
       return profile.watches.length > 0 && isFirst('synced', i)
-        ? [line(status.at, 'I', 'shared_informer.go:409 "Caches are synced"'), ...attempting(status.at + 1)]
+        ? [buildKlogLine(status.at, 'I', 'shared_informer.go:409 "Caches are synced"'), ...attempting(status.at + 1)]
         : [];
     if (status.is === 'leader')
       return isElected && isFirst('leader', i) ? leaseAcquiredLines(profile, status, lock) : [];
@@ -164,7 +170,7 @@ export function createElectionLog(
   return (until) => {
     const version = `v${resolveKubernetesVersion(image)}`;
     const startupLines = profile.startupLines.map(([after, severity, text]) =>
-      line(since + after, severity, text.replace('VERSION', version)),
+      buildKlogLine(since + after, severity, text.replace('VERSION', version)),
     );
     const others = statuses.flatMap((status, i) => linesOf(status, i, Math.min(statuses[i + 1]?.at ?? until, until)));
     return [...startupLines, ...(profile.watches.length > 0 ? [] : attempting(since + 780)), ...others]
