@@ -106,11 +106,9 @@ export class ComponentManager {
 
   /** Every change is offered to dozens of components, so each keeps one context. */
   private readonly contextIn = (part: RegisteredComponent): ComponentContext => {
-    let context = this.contexts.get(part);
-    if (!context) {
-      context = createComponentContext(part, this.state.hosts, this.instances);
-      this.contexts.set(part, context);
-    }
+    const context = this.contexts.getOrInsertComputed(part, () =>
+      createComponentContext(part, this.state.hosts, this.instances),
+    );
     context.now = this.state.sim.now;
     context.retriedAt = this.state.sim.retriedAt;
     return context;
@@ -121,9 +119,7 @@ export class ComponentManager {
     const parts = this.components();
     if (this.watchers.running !== running || this.watchers.parts !== parts)
       this.watchers = { running, parts, byResource: new Map() };
-    const found = this.watchers.byResource.get(resource) ?? listWatchers(parts, running, resource);
-    this.watchers.byResource.set(resource, found);
-    return found;
+    return this.watchers.byResource.getOrInsertComputed(resource, () => listWatchers(parts, running, resource));
   }
 
   /** Whether a reconcile of this component can change a host. Control plane components only use the API. */

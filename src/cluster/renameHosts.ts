@@ -43,12 +43,7 @@ function mapStrings<Value>(root: Value, replace: (text: string) => string): Valu
   };
   const visit = (value: unknown): unknown => {
     if (typeof value !== 'string' && (typeof value !== 'object' || value === null)) return value;
-    let result = results.get(value);
-    if (result === undefined) {
-      result = typeof value === 'string' ? replace(value) : mapObject(value);
-      results.set(value, result);
-    }
-    return result;
+    return results.getOrInsertComputed(value, () => (typeof value === 'string' ? replace(value) : mapObject(value)));
   };
   return visit(root) as Value;
 }

@@ -21,9 +21,7 @@ export function readApiServerFlags(hosts: readonly HostState[]): ApiServerFlags 
 const defaults = new Map<Release, ApiServerFlags>();
 
 function defaultFlags(release: Release): ApiServerFlags {
-  const flags = defaults.get(release) ?? flagsFrom(undefined, release);
-  defaults.set(release, flags);
-  return flags;
+  return defaults.getOrInsertComputed(release, () => flagsFrom(undefined, release));
 }
 
 const imageOf = ({ host, arguments: argv }: RunningProgram): string | undefined =>
@@ -33,12 +31,9 @@ const releaseCache = new WeakMap<readonly string[], Release>();
 
 /** Returns the release of a control plane program, which its image tag determines. */
 export function programReleaseOf(running: RunningProgram): Release {
-  let release = releaseCache.get(running.arguments);
-  if (!release) {
-    release = releaseOf(imageOf(running)?.replace(/^.*:/, ''), initialReleaseOf(running.host));
-    releaseCache.set(running.arguments, release);
-  }
-  return release;
+  return releaseCache.getOrInsertComputed(running.arguments, () =>
+    releaseOf(imageOf(running)?.replace(/^.*:/, ''), initialReleaseOf(running.host)),
+  );
 }
 
 /** Parses `FIRST-LAST`, `FIRST+OFFSET` or a single port. */

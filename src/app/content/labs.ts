@@ -127,9 +127,7 @@ function createReleaseReader<Item>(
   const cache = new Map<Release, readonly Item[]>();
   return () => {
     const release = getChosenRelease();
-    const items = cache.get(release) ?? read().map((item) => adapt(item, release));
-    cache.set(release, items);
-    return items;
+    return cache.getOrInsertComputed(release, () => read().map((item) => adapt(item, release)));
   };
 }
 
@@ -146,8 +144,7 @@ const labCache = new Map<string, Lab | undefined>();
 /** Returns one lab, without scanning the other labs' directories if the prebuilt data is current. */
 export function readLab(id: string): Lab | undefined {
   const key = `${getChosenRelease().name} ${id}`;
-  if (!labCache.has(key)) labCache.set(key, findLab(id));
-  return labCache.get(key);
+  return labCache.getOrInsertComputed(key, () => findLab(id));
 }
 
 function findLab(id: string): Lab | undefined {

@@ -70,8 +70,7 @@ const prebuiltCache = new Map<string, PrebuiltContent | undefined>();
  * package is assumed unchanged, since its file times only reflect when it was unpacked.
  */
 export function getPrebuiltContent(name: string): PrebuiltContent | undefined {
-  if (!prebuiltCache.has(name)) prebuiltCache.set(name, readPrebuiltContent(name));
-  return prebuiltCache.get(name);
+  return prebuiltCache.getOrInsertComputed(name, () => readPrebuiltContent(name));
 }
 
 function findLines(bytes: Buffer, text: string): string[] {

@@ -72,9 +72,7 @@ const linesInMemory = new Map<string, readonly string[]>();
 
 function readOrCreateLines(recipe: ClusterRecipe): readonly string[] {
   if (typeof __BUILD_ID__ === 'undefined') {
-    const lines = linesInMemory.get(recipe.key) ?? createLines(recipe);
-    linesInMemory.set(recipe.key, lines);
-    return lines;
+    return linesInMemory.getOrInsertComputed(recipe.key, () => createLines(recipe));
   }
 
   const stored = readLines(packagedFileOf(recipe.key)) ?? readLines(userFileOf(recipe.key));

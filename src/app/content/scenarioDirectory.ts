@@ -74,12 +74,7 @@ class DiskScenarioDirectory implements ScenarioDirectory {
   }
 
   list(path: string): readonly DirectoryEntry[] | undefined {
-    if (!this.listings.has(path))
-      this.listings.set(
-        path,
-        access(path, () => this.readEntries(path)),
-      );
-    return this.listings.get(path);
+    return this.listings.getOrInsertComputed(path, () => access(path, () => this.readEntries(path)));
   }
 
   private readEntries(path: string): DirectoryEntry[] {

@@ -70,9 +70,7 @@ export function findVimSupport(command: string, env: ProcessEnvironment): VimSup
   const name = programName(command);
   if (editorFamily(name) !== 'vim') return 'plain';
   const program = findProgram(command, env);
-  const support = results.get(program) ?? withTempDirectoryErrors(() => testVim(program, name, env));
-  results.set(program, support);
-  return support;
+  return results.getOrInsertComputed(program, () => withTempDirectoryErrors(() => testVim(program, name, env)));
 }
 
 /** Returns the name of an installed editor that works. */

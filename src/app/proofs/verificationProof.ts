@@ -49,9 +49,7 @@ function compareAnswers(runs: ProofRuns, options: ProofOptions): VerificationSur
 const surveys = new WeakMap<ProofRuns, VerificationSurvey>();
 
 export function surveyVerification(runs: ProofRuns, options: ProofOptions): VerificationSurvey {
-  const survey = surveys.get(runs) ?? compareAnswers(runs, options);
-  surveys.set(runs, survey);
-  return survey;
+  return surveys.getOrInsertComputed(runs, () => compareAnswers(runs, options));
 }
 
 export function* proveVerification(runs: ProofRuns, options: ProofOptions): Generator<LabProofResult> {

@@ -8,11 +8,10 @@ import { pem } from '#lib/pki/der.ts';
 const certificates = new WeakMap<object, string | undefined>();
 
 function certificateOf(socket: TLSSocket): string | undefined {
-  if (!certificates.has(socket)) {
+  return certificates.getOrInsertComputed(socket, () => {
     const { raw } = socket.getPeerCertificate();
-    certificates.set(socket, raw ? pem('CERTIFICATE', raw) : undefined);
-  }
-  return certificates.get(socket);
+    return raw ? pem('CERTIFICATE', raw) : undefined;
+  });
 }
 
 export function extractRequestCredential({ headers, socket }: IncomingMessage): Credential {

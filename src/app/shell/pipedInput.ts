@@ -37,8 +37,7 @@ export class PipedInput extends TextSource {
     const saved = { host: shell.machine.hostname, user: shell.machine.user, cwd: shell.cwd };
     if (!(shell instanceof ShellInterpreter)) return saved;
 
-    const initial = this.initialStates.get(shell) ?? snapshotShell(shell);
-    this.initialStates.set(shell, initial);
+    const initial = this.initialStates.getOrInsertComputed(shell, () => snapshotShell(shell));
     const changes = Object.entries(diffShellState(shell, initial) ?? {}).filter(([key]) => !key.startsWith('option '));
     return changes.length > 0 ? { ...saved, memory: Object.fromEntries(changes) } : saved;
   }

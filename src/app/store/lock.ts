@@ -162,8 +162,7 @@ export class FileLock {
   }
 
   private blockedFor({ token }: LockOwner): number {
-    const since = this.firstSeenAt.get(token) ?? this.time.monotonic();
-    this.firstSeenAt.set(token, since);
+    const since = this.firstSeenAt.getOrInsertComputed(token, () => this.time.monotonic());
     return this.time.monotonic() - since;
   }
 

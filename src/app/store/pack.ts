@@ -147,8 +147,7 @@ class Packer {
   private line(owner: object, value: () => unknown): LineNumber {
     const known = this.numbers.get(owner);
     if (known !== undefined) return known;
-    const line = cachedLines.get(owner) ?? toAsciiJson(stringifyJson(value()));
-    cachedLines.set(owner, line);
+    const line = cachedLines.getOrInsertComputed(owner, () => toAsciiJson(stringifyJson(value())));
     return this.add(owner, line);
   }
 
@@ -261,9 +260,7 @@ class Unpacker {
   private key(packed: KeyReference, base?: KeyValue): KeyValue {
     if (typeof packed === 'number') return this.keys.get(packed) as KeyValue;
     const number = packed[0];
-    const known = this.keys.get(number) ?? new SavedKeyValue(packed, this.lines[number] as string, base);
-    this.keys.set(number, known);
-    return known;
+    return this.keys.getOrInsertComputed(number, () => new SavedKeyValue(packed, this.lines[number] as string, base));
   }
 
   private parse<Value extends object>(part: Part<Value>): Value {

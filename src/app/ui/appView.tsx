@@ -19,9 +19,7 @@ const layerKeys = new WeakMap<object, number>();
 let layerCount = 0;
 
 function keyOf(owner: object): number {
-  const key = layerKeys.get(owner) ?? layerCount++;
-  layerKeys.set(owner, key);
-  return key;
+  return layerKeys.getOrInsertComputed(owner, () => layerCount++);
 }
 
 const listScreens = (screen: AppScreen | undefined): AppLayer[] =>

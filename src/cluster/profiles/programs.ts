@@ -49,9 +49,7 @@ export function toHostPath({ config }: ContainerRun, path: string): string | und
 const flagCache = new WeakMap<readonly string[], Map<string, string>>();
 
 function flagsFrom(argv: readonly string[]): Map<string, string> {
-  const flags = flagCache.get(argv) ?? parseArgvFlags(argv.slice(1));
-  flagCache.set(argv, flags);
-  return flags;
+  return flagCache.getOrInsertComputed(argv, () => parseArgvFlags(argv.slice(1)));
 }
 
 /** Whether a running component picks up the new contents of a file. It ignores contents that it cannot use. */

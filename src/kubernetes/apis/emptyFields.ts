@@ -18,12 +18,10 @@ const none: readonly string[] = [];
 
 /** The fields of a type that serialize as null when empty: lists, maps, pointers and timestamps without omitempty. */
 export function nullFields(typeName = ''): readonly string[] {
-  let names = nulls.get(typeName);
-  if (!names) {
-    names = withTypeChanges(getOwn<string>(fields.null, typeName), typeName, 'nullFields')?.split(' ') ?? none;
-    nulls.set(typeName, names);
-  }
-  return names;
+  return nulls.getOrInsertComputed(
+    typeName,
+    () => withTypeChanges(getOwn<string>(fields.null, typeName), typeName, 'nullFields')?.split(' ') ?? none,
+  );
 }
 
 /** Whether an empty field is omitted even though the OpenAPI document gives it a zero default. */

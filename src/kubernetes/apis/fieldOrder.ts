@@ -19,12 +19,9 @@ const fieldOrderCache = new Map<string, readonly string[] | undefined>();
 
 /** Cached because it is called for every object in every list. */
 function fieldsOf(type: string): readonly string[] | undefined {
-  if (!fieldOrderCache.has(type))
-    fieldOrderCache.set(
-      type,
-      withTypeChanges((orders as unknown as Record<string, string>)[type], type, 'fieldOrder')?.split(' '),
-    );
-  return fieldOrderCache.get(type);
+  return fieldOrderCache.getOrInsertComputed(type, () =>
+    withTypeChanges((orders as unknown as Record<string, string>)[type], type, 'fieldOrder')?.split(' '),
+  );
 }
 
 /** API groups with kinds that are Go structs but are missing from the OpenAPI document. */

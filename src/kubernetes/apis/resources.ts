@@ -242,12 +242,7 @@ class BuiltInApi {
 const apis = new Map<Release, BuiltInApi>();
 
 export function builtInApiOf(release: Release): BuiltInApi {
-  let api = apis.get(release);
-  if (!api) {
-    api = new BuiltInApi(release);
-    apis.set(release, api);
-  }
-  return api;
+  return apis.getOrInsertComputed(release, () => new BuiltInApi(release));
 }
 
 // The resources of all releases, for names, paths and etcd keys. To serve a request, use the server's own release.

@@ -69,12 +69,11 @@ interface SchemaCache {
 const caches = new Map<Release['apiChanges'], SchemaCache>();
 
 function cacheOf({ apiChanges }: Release): SchemaCache {
-  let cache = caches.get(apiChanges);
-  if (!cache) {
-    cache = { schemas: new Map(), references: new Map(), kinds: new Map() };
-    caches.set(apiChanges, cache);
-  }
-  return cache;
+  return caches.getOrInsertComputed(apiChanges, () => ({
+    schemas: new Map(),
+    references: new Map(),
+    kinds: new Map(),
+  }));
 }
 
 /** The full OpenAPI names of the types, such as `io.k8s.api.core.v1.Pod`, including those that have been removed. */
@@ -171,8 +170,7 @@ export function typeOfKind(
 ): string | undefined {
   const { kinds } = cacheOf(release);
   const key = `${group}/${version}/${kind}`;
-  if (!kinds.has(key)) kinds.set(key, findType(group, version, kind, release));
-  return kinds.get(key);
+  return kinds.getOrInsertComputed(key, () => findType(group, version, kind, release));
 }
 
 /** Adapts a schema for strategic merge patch, exposing its fields, merge keys and patch strategies. */

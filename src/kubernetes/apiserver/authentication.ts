@@ -14,12 +14,7 @@ import { type AuthenticatedUser, anonymousUser, credentialIdKey } from './users.
 const certificateCache = new Map<string, Certificate>();
 
 function certificateOf(pem: string): Certificate {
-  let certificate = certificateCache.get(pem);
-  if (!certificate) {
-    certificate = parseCertificate(pem);
-    certificateCache.set(pem, certificate);
-  }
-  return certificate;
+  return certificateCache.getOrInsertComputed(pem, () => parseCertificate(pem));
 }
 
 /** Whether a CA in --client-ca-file signed the certificate. Throws if the certificate is malformed. */

@@ -72,8 +72,7 @@ export class ComponentAccess {
     if (!info) return undefined;
     const action = { verb, group: info.group, resource: info.resource, subresource: '' };
     if (!this.isAlwaysAllowed(credential, action, flags)) return undefined;
-    if (!this.caches.has(name)) this.caches.set(name, this.createCache(info));
-    return this.caches.get(name);
+    return this.caches.getOrInsertComputed(name, () => this.createCache(info));
   }
 
   /** Also discards outdated decisions. With an audit log, every request takes the full chain so that it is logged. */

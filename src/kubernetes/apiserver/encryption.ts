@@ -86,12 +86,7 @@ function parseRules(text: string): Rule[] {
 const rulesCache = new Map<string, Rule[]>();
 
 function rulesOf(text: string): Rule[] {
-  let rules = rulesCache.get(text);
-  if (!rules) {
-    rules = parseRules(text);
-    rulesCache.set(text, rules);
-  }
-  return rules;
+  return rulesCache.getOrInsertComputed(text, () => parseRules(text));
 }
 
 const covers = (rule: Rule, info: ResourceDefinition): boolean =>

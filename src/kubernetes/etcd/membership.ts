@@ -23,7 +23,7 @@ export function parseInitialCluster(text: string): Map<string, string[]> {
   for (const pair of text.split(',').filter(Boolean)) {
     const equals = pair.indexOf('=');
     const name = pair.slice(0, equals);
-    urls.set(name, [...(urls.get(name) ?? []), pair.slice(equals + 1)]);
+    urls.getOrInsert(name, []).push(pair.slice(equals + 1));
   }
   return urls;
 }

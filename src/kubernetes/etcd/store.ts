@@ -112,12 +112,7 @@ export class Etcd {
    * them changes.
    */
   entriesUnder(path: string): readonly KeyValue[] {
-    let kvs = this.prefixCache.get(path);
-    if (!kvs) {
-      kvs = this.range(path).kvs;
-      this.prefixCache.set(path, kvs);
-    }
-    return kvs;
+    return this.prefixCache.getOrInsertComputed(path, () => this.range(path).kvs);
   }
 
   /** Returns the entries with `prefix` in key order, starting after the key `from`. A `limit` of 0 means no limit. */

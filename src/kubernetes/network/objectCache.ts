@@ -42,15 +42,12 @@ export class NetworkObjectCache {
   /** Memoizes a value derived only from the objects, until they change. */
   once<Value>(name: string, make: () => Value): Value {
     this.refresh();
-    if (!this.cache.has(name)) this.cache.set(name, make());
-    return this.cache.get(name) as Value;
+    return this.cache.getOrInsertComputed(name, make) as Value;
   }
 
   private all(resource: string): StoredObject[] {
     this.refresh();
-    const known = this.lists.get(resource) ?? this.listReadable(resource);
-    this.lists.set(resource, known);
-    return known;
+    return this.lists.getOrInsertComputed(resource, () => this.listReadable(resource));
   }
 
   /** Objects that the API server cannot decrypt have no effect on the network. */

@@ -32,11 +32,9 @@ const macAddressCache = new Map<string, string>();
 /** Derives a unique, deterministic MAC address from the key. */
 export function deriveMacAddress(...key: string[]): string {
   const name = key.join('/');
-  const known =
-    macAddressCache.get(name) ??
-    ['02', ...Array.from(seededBytes(5, ...key), (byte) => byte.toString(16).padStart(2, '0'))].join(':');
-  macAddressCache.set(name, known);
-  return known;
+  return macAddressCache.getOrInsertComputed(name, () =>
+    ['02', ...Array.from(seededBytes(5, ...key), (byte) => byte.toString(16).padStart(2, '0'))].join(':'),
+  );
 }
 /** The MAC address of a host interface, given its name, or of a Pod's interface, given the Pod's IP. */
 export const macAddressOf = (host: HostState, name: string): string =>

@@ -57,9 +57,7 @@ function indexOf(pods: HostPods): RunIndex {
   if (known) return known;
   const index: RunIndex = { byProgram: new Map(), components: [], apiClients: [] };
   const add = (program: string, location: ContainerLocation): void => {
-    const locations = index.byProgram.get(program) ?? [];
-    locations.push(location);
-    index.byProgram.set(program, locations);
+    index.byProgram.getOrInsert(program, []).push(location);
   };
   for (const uid in pods) {
     const programs = findDeferredPod(pods, uid)?.programs;

@@ -129,9 +129,7 @@ const known = new Map<string, Image>();
 
 /** Returns the image for a reference, with the overrides for its tag applied. */
 export function imageOf(text: string): Image {
-  const found = known.get(text) ?? resolveTaggedImage(text);
-  known.set(text, found);
-  return found;
+  return known.getOrInsertComputed(text, () => resolveTaggedImage(text));
 }
 
 export const imageOfStart = ({ image, placeholder }: ContainerStartContext): Image =>

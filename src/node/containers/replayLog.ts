@@ -42,8 +42,7 @@ function packInputs(inputs: readonly unknown[]): PackedInputs | undefined {
     else if (answer === null) order.push(-1);
     else {
       const text = JSON.stringify(answer);
-      const index = places.get(text) ?? answers.push(answer) - 1;
-      places.set(text, index);
+      const index = places.getOrInsertComputed(text, () => answers.push(answer) - 1);
       order.push(index);
     }
   }

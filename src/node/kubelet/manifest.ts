@@ -130,8 +130,7 @@ export function loadManifest(host: HostState, path: string): Manifest | undefine
   if (text === undefined) return undefined;
 
   if (cache.size > 100) cache.clear();
-  const byLocation = cache.get(text) ?? new Map<string, Manifest>();
-  cache.set(text, byLocation);
+  const byLocation = cache.getOrInsert(text, new Map<string, Manifest>());
 
   const location = `${host.name} ${nodeNameOf(host)} ${path}`;
   if (!byLocation.has(location)) {

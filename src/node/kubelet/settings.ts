@@ -30,9 +30,7 @@ function configIn(text: string): Json {
 const flagsCache = new WeakMap<readonly string[], KubeletFlags>();
 
 export function kubeletFlagsOf({ processes: { kubelet = [] } }: HostState): KubeletFlags {
-  const flags = flagsCache.get(kubelet) ?? parseArgvFlags(kubelet);
-  flagsCache.set(kubelet, flags);
-  return flags;
+  return flagsCache.getOrInsertComputed(kubelet, () => parseArgvFlags(kubelet));
 }
 
 /** The current contents of the configuration file, for a kubelet that is starting. */

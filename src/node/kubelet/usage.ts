@@ -87,8 +87,7 @@ function withFindCache(client: Client): Client {
   const found = new Map<string, unknown>();
   const find = ((resource, name, namespace) => {
     const key = `${resource}/${namespace}/${name}`;
-    if (!found.has(key)) found.set(key, client.find(resource, name, namespace));
-    return found.get(key);
+    return found.getOrInsertComputed(key, () => client.find(resource, name, namespace));
   }) as Client['find'];
   return Object.assign(Object.create(client) as Client, { find });
 }

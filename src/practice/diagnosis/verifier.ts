@@ -224,8 +224,7 @@ export class Verifier {
   }
 
   private listFailed(cluster: Cluster, checks: readonly CheckSpec[]): CheckResult[] {
-    const known = verdicts.get(cluster) ?? new Map<CheckSpec, CheckResult | undefined>();
-    verdicts.set(cluster, known);
+    const known = verdicts.getOrInsert(cluster, new Map<CheckSpec, CheckResult | undefined>());
     const open = checks.filter((spec) => !known.has(spec));
     const failures = open.length > 0 ? listFailures(this.task, cluster, open) : [];
     const byId = new Map(failures.map((result) => [result.id, result]));

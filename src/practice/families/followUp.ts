@@ -47,6 +47,5 @@ const generatedTasks = new WeakMap<Tutorial, Lab | undefined>();
 
 export function findFollowUp(sources: FollowUpSources, tutorial: Tutorial): Lab | undefined {
   if (!tutorial.lab.includes('/')) return sources.labs().find(({ id }) => id === tutorial.lab);
-  if (!generatedTasks.has(tutorial)) generatedTasks.set(tutorial, findTaughtTask(sources, tutorial));
-  return generatedTasks.get(tutorial);
+  return generatedTasks.getOrInsertComputed(tutorial, () => findTaughtTask(sources, tutorial));
 }

@@ -44,9 +44,7 @@ export const nameWalkthroughProof = (speed: TypingSpeed): string => `the walkthr
 
 export function proveWalkthrough(runs: ProofRuns, speed: TypingSpeed): LabProofResult {
   const { lab } = runs;
-  if (!derived.has(runs)) derived.set(runs, deriveWalkthrough(lab, runs.fork().cluster));
-
-  const walkthrough = derived.get(runs);
+  const walkthrough = derived.getOrInsertComputed(runs, () => deriveWalkthrough(lab, runs.fork().cluster));
   // A lab's own users get the script if its walkthrough does not work, so a failure is only a warning.
   const result = {
     name: nameWalkthroughProof(speed),

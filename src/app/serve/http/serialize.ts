@@ -24,12 +24,7 @@ const metadatas = new WeakMap<object, string>();
 
 function serializeCached(known: SerializationCache, object: Json, write: () => string): Buffer {
   if (object === null || typeof object !== 'object' || !Object.isFrozen(object)) return Buffer.from(write());
-  let bytes = known.get(object);
-  if (bytes === undefined) {
-    bytes = Buffer.from(write());
-    known.set(object, bytes);
-  }
-  return bytes;
+  return known.getOrInsertComputed(object, () => Buffer.from(write()));
 }
 
 /** A serialized body, plus its gzip form once a client has requested it. */
@@ -81,11 +76,7 @@ function serializeRow({ cells, object }: Json): string {
   if (object?.kind !== 'PartialObjectMetadata' || !object.metadata || !Object.isFrozen(object.metadata))
     return `{"cells":${compact(cells)},"object":${compact(toWireFormat(object))}}`;
   const { metadata } = object;
-  let text = metadatas.get(metadata);
-  if (text === undefined) {
-    text = compact(toWireFormat(object));
-    metadatas.set(metadata, text);
-  }
+  const text = metadatas.getOrInsertComputed(metadata, () => compact(toWireFormat(object)));
   return `{"cells":${compact(cells)},"object":${text}}`;
 }
 

@@ -32,15 +32,12 @@ interface FieldType {
 const types = new Map<string, readonly FieldType[]>();
 
 function fieldsOf(type: string): readonly FieldType[] {
-  let known = types.get(type);
-  if (!known) {
-    known = Object.entries(fieldsByType[type] ?? {}).map(([number, text]) => {
+  return types.getOrInsertComputed(type, () =>
+    Object.entries(fieldsByType[type] ?? {}).map(([number, text]) => {
       const [name = '', typeText = ''] = text.split(' ');
       return { number: Number(number), name, ...parseProtobufFieldType(typeText) };
-    });
-    types.set(type, known);
-  }
-  return known;
+    }),
+  );
 }
 
 /** Returns the part of a value that a field holds, or undefined if it is absent. */
@@ -80,10 +77,5 @@ const encoded = new WeakMap<object, Buffer>();
 
 /** The result is cached, since the API server builds the document for built-in types only once. */
 export function encodeOpenapi(document: Json): Buffer {
-  let bytes = encoded.get(document);
-  if (!bytes) {
-    bytes = encodeMessage('Document', document);
-    encoded.set(document, bytes);
-  }
-  return bytes;
+  return encoded.getOrInsertComputed(document, () => encodeMessage('Document', document));
 }

@@ -63,8 +63,7 @@ export function forwardStreams(
     [...pairs].find(([, { data }]) => data === stream);
   const connection: SpdyConnection = new SpdyConnection(write, fail, {
     opened(stream, { streamtype, port: text = '', requestid = text }) {
-      const pair = pairs.get(requestid) ?? {};
-      pairs.set(requestid, pair);
+      const pair = pairs.getOrInsert(requestid, {});
       if (streamtype !== 'data') {
         pair.error = stream;
         return;

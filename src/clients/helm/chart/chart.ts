@@ -96,7 +96,7 @@ function groupSubchartFiles(files: readonly ChartFile[]): Map<string, ChartFile[
     const [, first, rest] = /^charts\/([^/]+)(?:\/(.+))?$/.exec(name) ?? [];
     if (!first || /^[_.]/.test(first) || name.endsWith('.prov') || (rest === undefined && !first.endsWith('.tgz')))
       continue;
-    found.set(first, [...(found.get(first) ?? []), { name: rest ?? '', data }]);
+    found.getOrInsert(first, []).push({ name: rest ?? '', data });
   }
   return found;
 }

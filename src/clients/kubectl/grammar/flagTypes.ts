@@ -153,9 +153,9 @@ function withFlagChanges(
 const globals = new Map<Release, readonly FlagDefinition[]>();
 
 function globalDefinitions(release: Release): readonly FlagDefinition[] {
-  const known = globals.get(release) ?? withFlagChanges('', globalFlags, release).map((flag) => defineFlag('', flag));
-  globals.set(release, known);
-  return known;
+  return globals.getOrInsertComputed(release, () =>
+    withFlagChanges('', globalFlags, release).map((flag) => defineFlag('', flag)),
+  );
 }
 
 /** The flag definitions, indexed for the parser. */

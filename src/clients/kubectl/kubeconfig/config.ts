@@ -101,8 +101,10 @@ export function decodeKubeconfig(raw: Json, origin: string): KubeconfigModel {
     for (const item of raw?.[section] ?? []) {
       const name = String(item?.name ?? '');
       // The first entry with a given name wins.
-      if (!config[section].has(name))
-        config[section].set(name, { value: cleanEntry(section, item?.[sectionEntryKeys[section]]), origin });
+      config[section].getOrInsertComputed(name, () => ({
+        value: cleanEntry(section, item?.[sectionEntryKeys[section]]),
+        origin,
+      }));
     }
   }
   config.currentContext = raw?.['current-context'] ?? '';

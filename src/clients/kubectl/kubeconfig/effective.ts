@@ -287,7 +287,7 @@ export class EffectiveConfig {
     const extra = new Map<string, string[]>(Object.entries(user['as-user-extra'] ?? {}));
     for (const pair of this.flags.list('as-user-extra')) {
       const [key = '', ...value] = pair.split('=');
-      extra.set(key, [...(extra.get(key) ?? []), value.join('=')]);
+      extra.getOrInsert(key, []).push(value.join('='));
     }
     return Object.fromEntries(extra);
   }

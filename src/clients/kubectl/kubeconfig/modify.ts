@@ -43,9 +43,7 @@ class KubeconfigEditBuffer {
   constructor(private readonly environment: KubectlEnvironment) {}
 
   edit(path: string): KubeconfigModel {
-    const config = this.changed.get(path) ?? readConfigFile(this.environment, path);
-    this.changed.set(path, config);
-    return config;
+    return this.changed.getOrInsertComputed(path, () => readConfigFile(this.environment, path));
   }
 
   write(): void {

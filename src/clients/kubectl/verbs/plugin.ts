@@ -64,7 +64,7 @@ export const pluginList: KubectlVerb = {
       const warnings = warningsOf(call, path, name, seen.get(name));
       for (const warning of warnings) call.printError(`  - warning: ${warning}`);
       problems.push(...warnings);
-      if (!seen.has(name)) seen.set(name, path);
+      seen.getOrInsert(name, path);
     }
 
     if (problems.length > 0)

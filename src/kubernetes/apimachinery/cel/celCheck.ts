@@ -272,9 +272,7 @@ class CelChecker implements CelCheckContext {
       const fresh = new Map<string, CelType>();
       const renew = (type: CelType): CelType => {
         if (type.kind !== 'param') return type.params.length > 0 ? { ...type, params: type.params.map(renew) } : type;
-        const own = fresh.get(type.name) ?? this.newParam();
-        fresh.set(type.name, own);
-        return own;
+        return fresh.getOrInsertComputed(type.name, () => this.newParam());
       };
       const args = overload.args.map(renew);
       const own = renew(overload.result);

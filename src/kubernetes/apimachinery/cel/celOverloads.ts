@@ -267,7 +267,7 @@ function parseOverloads(lines: readonly string[]): Map<string, CelOverload[]> {
       result: readType(result),
     };
     const name = rest.slice(0, open);
-    found.set(name, [...(found.get(name) ?? []), overload]);
+    found.getOrInsert(name, []).push(overload);
   }
   return found;
 }

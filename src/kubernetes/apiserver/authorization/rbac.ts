@@ -97,11 +97,9 @@ const bindingSearchCache = new WeakMap<LazyObjectList, Map<string, Search>>();
  * read.
  */
 function* matchingBindings(user: AuthenticatedUser, bindings: LazyObjectList): Generator<MatchedBinding> {
-  const users = bindingSearchCache.get(bindings) ?? new Map<string, Search>();
-  bindingSearchCache.set(bindings, users);
+  const users = bindingSearchCache.getOrInsert(bindings, new Map<string, Search>());
   const key = JSON.stringify([user.name, user.groups]);
-  const search = users.get(key) ?? { found: [], next: 0 };
-  users.set(key, search);
+  const search = users.getOrInsertComputed(key, () => ({ found: [], next: 0 }));
   for (let i = 0; i < search.found.length || search.next < bindings.length;) {
     const one = search.found[i];
     if (one) {

@@ -23,12 +23,7 @@ export const columnDefinitions = (columns: readonly PrinterColumn[]): ColumnDefi
 const paths = new Map<string, JsonPath>();
 
 function pathOf(text: string): JsonPath {
-  let path = paths.get(text);
-  if (!path) {
-    path = parseJsonPath(`{${text}}`, { allowMissingKeys: true });
-    paths.set(text, path);
-  }
-  return path;
+  return paths.getOrInsertComputed(text, () => parseJsonPath(`{${text}}`, { allowMissingKeys: true }));
 }
 
 function dateCell(value: Json, now: number): TableRowCell {

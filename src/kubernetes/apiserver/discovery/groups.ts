@@ -31,9 +31,7 @@ function priorityOf({ server }: RequestContext, { name, versions }: Group): numb
  */
 export function listServedGroups(context: RequestContext): readonly Group[] {
   const resources = context.server.resources();
-  const groups = groupCache.get(resources) ?? computeServedGroups(context);
-  groupCache.set(resources, groups);
-  return groups;
+  return groupCache.getOrInsertComputed(resources, () => computeServedGroups(context));
 }
 
 /** Cached, because components look up a custom resource through discovery before each request for it. */
@@ -49,7 +47,7 @@ function computeServedGroups(context: RequestContext): Group[] {
   });
   const added = new Map<string, Set<string>>();
   for (const { group, version: v } of [...custom(context), ...context.server.remoteVersions()])
-    added.set(group, (added.get(group) ?? new Set()).add(v));
+    added.getOrInsert(group, new Set()).add(v);
 
   const others = [...added].map(([name, found]) => {
     const versions = [...found].sort(compareKubeVersions);
@@ -76,11 +74,9 @@ const resourceListCache = new WeakMap<readonly ResourceDefinition[], Map<string,
 /** Returns a frozen document, which is cached for the same reason as the groups. */
 export function getApiResourceList(context: RequestContext, group: string, v: string): Json {
   const resources = context.server.resources();
-  const lists = resourceListCache.get(resources) ?? new Map<string, Json>();
-  resourceListCache.set(resources, lists);
+  const lists = resourceListCache.getOrInsert(resources, new Map<string, Json>());
   const key = `${group}/${v}`;
-  if (!lists.has(key)) lists.set(key, deepFreeze(buildApiResourceList(context, group, v)));
-  return lists.get(key);
+  return lists.getOrInsertComputed(key, () => deepFreeze(buildApiResourceList(context, group, v)));
 }
 
 function buildApiResourceList(context: RequestContext, group: string, v: string): Json {
@@ -122,9 +118,9 @@ const hashes = new Map<string, string>();
 function storageVersionHash({ group, version, kind, storedAs, encodedIn }: ResourceDefinition): string {
   const stored = storedAs ?? { group, version: encodedIn ?? version, kind };
   const text = `${stored.group}/${stored.version}/${stored.kind}`;
-  const hash = hashes.get(text) ?? createHash('sha256').update(text).digest().subarray(0, 8).toString('base64');
-  hashes.set(text, hash);
-  return hash;
+  return hashes.getOrInsertComputed(text, () =>
+    createHash('sha256').update(text).digest().subarray(0, 8).toString('base64'),
+  );
 }
 
 const toApiResource = (r: ResourceDefinition): Json => ({

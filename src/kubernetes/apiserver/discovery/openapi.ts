@@ -95,8 +95,7 @@ const documentCache = new Map<string, Json>();
 /** Caches documents that contain only built-in resources. */
 function getOrBuildDocument(key: string, resources: readonly ResourceDefinition[], make: () => Json): Json {
   if (resources.some((r) => r.isCustom)) return make();
-  if (!documentCache.has(key)) documentCache.set(key, Object.freeze(make()));
-  return documentCache.get(key);
+  return documentCache.getOrInsertComputed(key, () => Object.freeze(make()));
 }
 
 export function buildOpenApiV3(context: RequestContext, group: string, v: string): Json {

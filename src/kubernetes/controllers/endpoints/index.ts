@@ -101,9 +101,8 @@ function subsetsOf(service: Service, pods: readonly Pod[]): EndpointSubset[] {
   const byAddresses = new Map<string, { ports: ResolvedEndpointPort[]; addresses: Address[] }>();
   for (const { port, addresses } of byPort.values()) {
     const key = JSON.stringify(addresses);
-    const group = byAddresses.get(key) ?? { ports: [], addresses };
+    const group = byAddresses.getOrInsert(key, { ports: [], addresses });
     if (port) group.ports.push(port);
-    byAddresses.set(key, group);
   }
   return [...byAddresses.values()]
     .map(({ ports, addresses }) => ({ ports: sortEndpointsPorts(ports), addresses }))

@@ -102,9 +102,8 @@ function groupsOf(service: Service, pods: readonly Pod[], family: string, client
     const address = addressOfFamily(pod, family);
     if (!address) continue;
     const ports = sortSlicePorts(resolveEndpointPorts(pod, service));
-    const group = groups.get(JSON.stringify(ports)) ?? { ports, endpoints: [] };
+    const group = groups.getOrInsert(JSON.stringify(ports), { ports, endpoints: [] });
     group.endpoints.push(endpointOf(service, pod, address, client));
-    groups.set(JSON.stringify(ports), group);
   }
   return [...groups.values()];
 }

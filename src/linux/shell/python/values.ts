@@ -41,8 +41,7 @@ export class PyDict extends Map<PyValue, PyValue> {
     if (typeof key === 'string' || key === null || key instanceof PyInstance || key instanceof PyClass) return key;
     const hash = hashOf(key);
     this.keysByHash ??= new Map();
-    if (!this.keysByHash.has(hash)) this.keysByHash.set(hash, key);
-    return this.keysByHash.get(hash) ?? key;
+    return this.keysByHash.getOrInsert(hash, key);
   }
 
   override get(key: PyValue): PyValue | undefined {

@@ -52,11 +52,9 @@ export function defineOptionTable(specs: readonly string[]): (call: ProgramCall)
   return (call) => {
     const program = programNameOf(call);
     const key = `${call.shell.machine.tools} ${program}`;
-    const table =
-      tables.get(key) ??
-      addRealOptions(compileOptionSpecs(specs), isBusyboxApplet(call, program) ? [] : listRealSpecs(program));
-    tables.set(key, table);
-    return table;
+    return tables.getOrInsertComputed(key, () =>
+      addRealOptions(compileOptionSpecs(specs), isBusyboxApplet(call, program) ? [] : listRealSpecs(program)),
+    );
   };
 }
 

@@ -36,8 +36,7 @@ export function parseOpensslConfiguration(lines: readonly string[]): OpensslConf
     const header = /^\s*\[\s*([\w.-]+)\s*\]/.exec(line)?.[1];
     if (header === undefined) current.push(...parseSetting(line));
     else {
-      current = sections.get(header) ?? [];
-      sections.set(header, current);
+      current = sections.getOrInsert(header, []);
     }
   }
   return sections;

@@ -84,7 +84,7 @@ export function packagesProviding(program: string): readonly string[] {
   if (!providers) {
     providers = new Map();
     for (const [name, { programs = [] }] of Object.entries(debianPackages))
-      for (const each of programs) providers.set(each, [...(providers.get(each) ?? []), name]);
+      for (const each of programs) providers.getOrInsert(each, []).push(name);
   }
   return providers.get(program) ?? [];
 }

@@ -30,7 +30,7 @@ export function searchFiles(call: CommandCall, words: readonly string[]): number
   if (words.length === 0) return reportUsage(call, '--search needs at least one file name pattern argument');
   const owners = new Map<string, string[]>();
   for (const name of Object.keys(getAllInstalledPackages(machineOf(call))).sort())
-    for (const path of listOwnedPaths(name)) owners.set(path, [...(owners.get(path) ?? []), name]);
+    for (const path of listOwnedPaths(name)) owners.getOrInsert(path, []).push(name);
   let status = 0;
   for (const word of words) {
     const pattern = /^[*?/]/.test(word) ? word : `*${word}*`;

@@ -42,7 +42,7 @@ function dropIns({ host }: SystemctlContext, unit: string): string[] {
   const byDirectory = new Map<string, string[]>();
   for (const path of dropInsOf(host, unit)) {
     const directory = path.slice(0, path.lastIndexOf('/'));
-    byDirectory.set(directory, [...(byDirectory.get(directory) ?? []), path.slice(directory.length + 1)]);
+    byDirectory.getOrInsert(directory, []).push(path.slice(directory.length + 1));
   }
   return [...byDirectory.entries()].flatMap(([directory, names], i) => [
     i === 0 ? field('Drop-In', directory) : formatContinuation(directory),

@@ -21,8 +21,7 @@ function buildCgroupTree({ host, machine }: SystemctlContext): CgroupNode {
   for (const process of processesOf(host, machine.now())) {
     let group = root;
     for (const name of cgroupOf(host, process).split('/').filter(Boolean)) {
-      const inner = group.groups.get(name) ?? newGroup();
-      group.groups.set(name, inner);
+      const inner = group.groups.getOrInsertComputed(name, newGroup);
       group = inner;
     }
     group.processes.push(process);

@@ -60,9 +60,7 @@ const indexes = new WeakMap<ClusterState, ObjectIndex>();
 
 /** Only for a state that no longer changes. */
 export function objectsOf(state: ClusterState): ObjectIndex {
-  const index = indexes.get(state) ?? indexObjects(state);
-  indexes.set(state, index);
-  return index;
+  return indexes.getOrInsertComputed(state, () => indexObjects(state));
 }
 
 const omitKeys = (record: Json, pattern: RegExp): Json =>

@@ -20,8 +20,7 @@ const actions = new WeakMap<ScriptRun, ScriptStep[]>();
 
 /** Returns the commands that change something that the task is about, and not only a scratch file or a variable. */
 export function listActions(task: DiagnosedTask, script: ScriptRun): ScriptStep[] {
-  const steps = actions.get(script) ?? script.steps.filter((step) => changesTask(task, step));
-  actions.set(script, steps);
+  const steps = actions.getOrInsertComputed(script, () => script.steps.filter((step) => changesTask(task, step)));
   return steps;
 }
 

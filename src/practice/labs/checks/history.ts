@@ -62,9 +62,7 @@ const converted = new WeakMap<object, unknown>();
 function celOf(value: Json): Json {
   if (value === null) return null;
   if (Array.isArray(value)) return value.map(celOf);
-  const known = converted.get(value) ?? toCel(withoutNulls(value));
-  converted.set(value, known);
-  return known;
+  return converted.getOrInsertComputed(value, () => toCel(withoutNulls(value)));
 }
 
 /** Yields the initial state, then every moment at which an object that the conditions use changed. */

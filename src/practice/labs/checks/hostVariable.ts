@@ -26,8 +26,7 @@ function createLazyObject(makers: Readonly<Record<string, () => unknown>>): Reco
   const made = new Map<string, unknown>();
   for (const [key, make] of Object.entries(makers)) {
     const get = (): unknown => {
-      if (!made.has(key)) made.set(key, make());
-      return made.get(key);
+      return made.getOrInsertComputed(key, make);
     };
     Object.defineProperty(object, key, { enumerable: true, get });
   }

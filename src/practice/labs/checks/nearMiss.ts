@@ -26,8 +26,7 @@ function traceReads(expression: string, variables: Variables, names = Object.key
   const visits = new Map<string, Visit>();
   const observe = (value: unknown, path: string): unknown => {
     if (!isContainer(value)) return value;
-    const visit = visits.get(path) ?? { value, keys: new Set<string>() };
-    visits.set(path, visit);
+    const visit = visits.getOrInsertComputed(path, () => ({ value, keys: new Set<string>() }));
     const isField = (key: string | symbol): key is string =>
       typeof key === 'string' && (Array.isArray(value) ? /^\d+$/.test(key) : !(key in Object.prototype));
     // A proxy must return the original properties of a frozen target.

@@ -13,12 +13,9 @@ const candidateSeeds = 40;
 const drawnFaults = new WeakMap<IncidentCatalog, Map<string, readonly string[]>>();
 
 function listFaultIds(catalog: IncidentCatalog, options: IncidentOptions): readonly string[] {
-  const cache = drawnFaults.get(catalog) ?? new Map<string, readonly string[]>();
-  drawnFaults.set(catalog, cache);
+  const cache = drawnFaults.getOrInsert(catalog, new Map<string, readonly string[]>());
   const incidentId = formatIncidentId(options);
-  const ids = cache.get(incidentId) ?? drawIncident(catalog, options)?.faults.map(({ id }) => id) ?? [];
-  cache.set(incidentId, ids);
-  return ids;
+  return cache.getOrInsertComputed(incidentId, () => drawIncident(catalog, options)?.faults.map(({ id }) => id) ?? []);
 }
 
 /**

@@ -160,8 +160,7 @@ export function listRoundTotals(name: string, runs: readonly DrillRun[], drills:
   const rounds = new Map<number, TimedRun[]>();
   for (const { round, drill, done, time } of runs) {
     const par = pars.get(drill);
-    if (round?.name === name && par !== undefined)
-      rounds.set(round.at, [...(rounds.get(round.at) ?? []), { done, time, par }]);
+    if (round?.name === name && par !== undefined) rounds.getOrInsert(round.at, []).push({ done, time, par });
   }
   return [...rounds.values()].map(computeRoundTotals);
 }

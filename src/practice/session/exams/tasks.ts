@@ -72,9 +72,7 @@ export class ExamTasks {
 
   labOf(task: RunningTask): Lab {
     const key = JSON.stringify([task.lab, task.values, task.hostnames]);
-    const known = this.filled.get(key) ?? this.fill(task);
-    this.filled.set(key, known);
-    return known;
+    return this.filled.getOrInsertComputed(key, () => this.fill(task));
   }
 
   private fill(task: RunningTask): Lab {

@@ -66,11 +66,9 @@ function isPastFailure(job: KubeObject, cronJob: KubeObject, context: WhyContext
   const isSuperseded = !hasCurrentTemplate(job, cronJob) && cronJob.spec.concurrencyPolicy !== 'Forbid';
   if (!hasCondition(job, 'Failed') && !isSuperseded) return false;
 
-  const results = trialResults.get(context) ?? new Map<string, boolean>();
-  trialResults.set(context, results);
+  const results = trialResults.getOrInsert(context, new Map<string, boolean>());
   const { uid = '' } = cronJob.metadata;
-  if (!results.has(uid)) results.set(uid, runTrialJob(cronJob, context));
-  return results.get(uid) === true;
+  return results.getOrInsertComputed(uid, () => runTrialJob(cronJob, context));
 }
 
 function explainPastFailure(job: KubeObject, cronJob: KubeObject): Answer {

@@ -100,7 +100,7 @@ function checkUrls(paths: readonly string[], verbs: readonly string[]): void {
 function resourceRules(call: KubectlCall, verbs: readonly string[], requested: readonly RuleResource[]): Json[] {
   const byGroup = new Map<string, Set<string>>();
   for (const { group, resource, subresource } of requested) {
-    byGroup.set(group, (byGroup.get(group) ?? new Set()).add(subresource ? `${resource}/${subresource}` : resource));
+    byGroup.getOrInsert(group, new Set()).add(subresource ? `${resource}/${subresource}` : resource);
   }
   const resourceNames = [...new Set(call.flags.list('resource-name'))];
   return [...byGroup]

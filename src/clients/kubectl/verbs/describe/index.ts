@@ -71,7 +71,7 @@ function describeAll(call: KubectlCall, infos: readonly ResourceInfo[], context:
       before = '\n\n';
     } catch (error) {
       const message = errorMessage(error);
-      if (!failures.has(message)) failures.set(message, toError(error));
+      failures.getOrInsertComputed(message, () => toError(error));
     }
   }
   return [...failures.values()];

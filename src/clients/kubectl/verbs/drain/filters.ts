@@ -85,8 +85,7 @@ export interface PodDeleteList {
 function* groupMessages(results: readonly { pod: KubeObject; text: string | undefined }[]): Generator<string> {
   const byText = new Map<string, string[]>();
   for (const { pod, text } of results) {
-    if (text !== undefined)
-      byText.set(text, [...(byText.get(text) ?? []), `${pod.metadata.namespace}/${pod.metadata.name}`]);
+    if (text !== undefined) byText.getOrInsert(text, []).push(`${pod.metadata.namespace}/${pod.metadata.name}`);
   }
   for (const [text, names] of byText) yield `${text}: ${names.join(', ')}`;
 }

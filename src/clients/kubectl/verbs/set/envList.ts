@@ -85,7 +85,7 @@ export function listVariables(call: KubectlCall, info: ResourceInfo, container: 
     } catch (error) {
       stdout(`# ${name} from ${formatValueFrom(valueFrom)}\n`);
       const reason = errorMessage(error);
-      failures.set(reason, [...(failures.get(reason) ?? []), name]);
+      failures.getOrInsert(reason, []).push(name);
     }
   }
   const lines = [...failures].map(

@@ -110,7 +110,7 @@ export function buildGatewayProxyConfiguration(gateway: GraphGateway, { routes }
         .filter((parent) => parent.gateway === gateway)
         .flatMap((parent) => parent.listeners.filter((each) => each.listener === listener));
       for (const name of new Set(here.flatMap(({ hostnames }) => hostnames)))
-        names.set(name, [...(names.get(name) ?? []), ...rules]);
+        names.getOrInsert(name, []).push(...rules);
     }
     for (const [host, rules] of names)
       servers.push({

@@ -65,7 +65,7 @@ function warnAboutExistingPods(request: AdmissionRequest, enforce: LevelVersion)
   const found = new Map<string, string[]>();
   for (const pod of pods) {
     const text = formatViolationReasons(evaluatePodSecurity(enforce, pod, request.context.server.release()));
-    if (text) found.set(text, [...(found.get(text) ?? []), pod.metadata.name]);
+    if (text) found.getOrInsert(text, []).push(pod.metadata.name);
   }
   if (found.size === 0) return;
   request.context.warn(

@@ -31,13 +31,13 @@ export function createModuleLoader(process: PythonProcess): (path: string) => Py
   const loaded = new Map<string, PyModule | undefined>();
   return (path) => {
     const [name = '', ...rest] = path.split('.');
-    if (!loaded.has(name))
-      loaded.set(
-        name,
+    loaded.getOrInsertComputed(
+      name,
+      () =>
         process.installation.findModule(name, process) ??
-          getOwn(factories, name)?.(process) ??
-          findUtilityModule(name, process),
-      );
+        getOwn(factories, name)?.(process) ??
+        findUtilityModule(name, process),
+    );
     let found: PyValue | undefined = loaded.get(name);
     for (const each of rest) found = found instanceof PyModule ? found.members.get(each) : undefined;
     if (found === undefined && (missingModules.test(name) || loaded.get(name))) process.reportGap(`${path} module`);

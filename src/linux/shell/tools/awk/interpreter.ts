@@ -127,7 +127,7 @@ export class AwkInterpreter implements AwkEvaluator {
   private *place(list: AwkArray, keys: readonly AwkExpression[]): ShellProgram<string> {
     const before = list.size;
     const key = yield* this.key(list, keys);
-    if (!list.has(key)) list.set(key, undefined);
+    list.getOrInsert(key, undefined);
     if (list.size > maxArrayElements) throw new AwkError('run time error: out of memory');
     if (list.size > before) list.touch(key, keys[0]?.type === 'number' || /^(?:0|-?[1-9]\d{0,8})$/.test(key));
     return key;

@@ -34,9 +34,7 @@ export class AwkOutputs {
   }
 
   private partsOf(all: Map<string, string[]>, name: string, begin: () => string[]): string[] {
-    const known = all.get(name) ?? begin();
-    all.set(name, known);
-    return known;
+    return all.getOrInsertComputed(name, begin);
   }
 
   /** Opens an output file, creating it on the first write. Returns its initial contents. */

@@ -138,9 +138,7 @@ class Search implements FindActions {
   // biome-ignore lint/correctness/useYield: implements a generator interface, but never waits
   *gather(argv: readonly string[], { shown }: FindEntry): ShellProgram<void> {
     const key = argv.join('\0');
-    const known = this.gathered.get(key) ?? { argv, paths: [] };
-    known.paths.push(shown);
-    this.gathered.set(key, known);
+    this.gathered.getOrInsert(key, { argv, paths: [] }).paths.push(shown);
   }
 
   remove({ path, shown }: FindEntry): boolean {

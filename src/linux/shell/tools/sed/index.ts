@@ -107,8 +107,7 @@ class SedFileStream implements SedIo {
   }
 
   lineOf(path: string): string | undefined {
-    const rows = this.rows.get(path) ?? (this.file(path) ?? '').replace(/\n$/, '').split('\n');
-    this.rows.set(path, rows);
+    const rows = this.rows.getOrInsertComputed(path, () => (this.file(path) ?? '').replace(/\n$/, '').split('\n'));
     return rows.shift();
   }
 }

@@ -156,8 +156,7 @@ export function loadCoreDnsConfig(text: string, file: string, environment: Coref
 
   const consulted = new Map<string, string | undefined>();
   const trackDependency = (place: string): string | undefined => {
-    if (!consulted.has(place)) consulted.set(place, readDependency(place));
-    return consulted.get(place);
+    return consulted.getOrInsertComputed(place, () => readDependency(place));
   };
   const trackingEnvironment: CorefileEnvironment = {
     variable: (name) => trackDependency(`$${name}`),

@@ -117,8 +117,7 @@ class Parser extends CorefileTokenReader {
     const name = this.filled(this.word);
     if (!this.knows(name)) throw this.error(`Unknown directive '${name}'`);
 
-    const words = plugins.get(name) ?? [];
-    plugins.set(name, words);
+    const words = plugins.getOrInsert(name, []);
     words.push(this.words[this.at] as CorefileToken);
 
     let depth = 0;

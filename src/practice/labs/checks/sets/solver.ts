@@ -93,9 +93,7 @@ function splitIndependent(terms: readonly Term[]): Term[][] {
   });
   const groups = new Map<number, Term[]>();
   for (const { term, first } of firstVariables) {
-    const group = groups.get(rootOf(first)) ?? [];
-    group.push(term);
-    groups.set(rootOf(first), group);
+    groups.getOrInsert(rootOf(first), []).push(term);
   }
   return [...groups.values()];
 }

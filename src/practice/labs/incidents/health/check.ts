@@ -40,17 +40,17 @@ export function createHealthChecks(target: HealthTarget, symptomsOfFaults: reado
 const examinations = new WeakMap<CheckContext, HealthExamination>();
 
 function getExamination({ target, reported }: HealthCheckSpec, context: CheckContext): HealthExamination {
-  const examination =
-    examinations.get(context) ??
-    new HealthExamination(
-      context.world.fork(),
-      target,
-      JSON.parse(context.before.files.reboot ?? '{}'),
-      loadIncidentBaseline(context.before),
-      reported,
-    );
-  examinations.set(context, examination);
-  return examination;
+  return examinations.getOrInsertComputed(
+    context,
+    () =>
+      new HealthExamination(
+        context.world.fork(),
+        target,
+        JSON.parse(context.before.files.reboot ?? '{}'),
+        loadIncidentBaseline(context.before),
+        reported,
+      ),
+  );
 }
 
 export const health: CheckKind<HealthCheckSpec> = {

@@ -190,9 +190,7 @@ export class HealthExamination {
   }
 
   findings(aspect: HealthAspect): readonly Finding[] {
-    const findings = this.byAspect.get(aspect) ?? this.examine(aspect);
-    this.byAspect.set(aspect, findings);
-    return findings;
+    return this.byAspect.getOrInsertComputed(aspect, () => this.examine(aspect));
   }
 
   private failsAny(aspects: readonly StagedAspect[]): boolean {
@@ -231,8 +229,7 @@ export class HealthExamination {
   }
 
   private runOnce(stage: ExaminationStage): HealthFindings {
-    const result = this.results.get(stage) ?? stage(this.world, this.target, this.baseline);
-    this.results.set(stage, result);
+    const result = this.results.getOrInsertComputed(stage, () => stage(this.world, this.target, this.baseline));
     if (stage === awaitRecovery && this.symptoms.length > 1) this.recovered ??= this.world.fork();
     return result;
   }
