@@ -1,7 +1,7 @@
 // The messages between the app and its background process. All of them are plain JSON.
 import type { RunningExam, UserProgress } from '#practice/progress/index.ts';
 import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
-import type { HelpJob, PreparedHelp } from '#practice/session/ticks/helpJob.ts';
+import type { HelpJob, PreparedHelp } from '#practice/session/ticks/helpTypes.ts';
 import type { TickJob, TickJobResult } from '#practice/session/ticks/job.ts';
 import type { UpcomingItem } from '#practice/session/upcoming.ts';
 import { packCluster, unpackCluster } from '../store/pack.ts';

@@ -5,7 +5,7 @@ import { constants, setPriority } from 'node:os';
 import { join } from 'node:path';
 import type { SessionStore } from '#practice/session/index.ts';
 import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
-import type { HelpJob, PreparedHelp } from '#practice/session/ticks/helpJob.ts';
+import type { HelpJob, PreparedHelp } from '#practice/session/ticks/helpTypes.ts';
 import type { TickJob, TickJobResult } from '#practice/session/ticks/job.ts';
 import { summarizePlanInputs, type UpcomingItem } from '#practice/session/upcoming.ts';
 import { packageDirectory } from '../content/packageFolder.ts';

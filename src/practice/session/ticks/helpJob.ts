@@ -1,33 +1,10 @@
 // Prepares the diagnosis and the hints for a state of the open lab, in another process. It takes no lock and saves nothing.
-import type { ClusterState } from '#cluster/index.ts';
 import { runCancelable } from '#lib/sim/index.ts';
-import type { CheckResult, Lab } from '../../labs/index.ts';
-import type { SavedDiagnosis } from '../../review/record.ts';
 import { findHintSteps, needsGrade } from '../hints/choose.ts';
-import type { HintSearches } from '../hints/types.ts';
 import { findStandingChangesOf, loadWork, mayHaveStarted, previewDiagnosis } from '../review/diagnosis.ts';
 import { RecordedAttempt } from '../review/grading.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
-
-export interface HelpJob {
-  attempt: number;
-  /** The lab as it is open. */
-  lab: Lab;
-  /** The job is obsolete once the work has another version. */
-  version: string;
-  /** The cluster in use, the number of recorded events at that moment, and the results of its checks. */
-  state: ClusterState;
-  eventCount: number;
-  results: readonly CheckResult[];
-  /** Set if only the searches are out of date. */
-  diagnosis?: SavedDiagnosis | undefined;
-}
-
-/** Plain JSON. */
-export interface PreparedHelp {
-  diagnosis: SavedDiagnosis;
-  searches: HintSearches;
-}
+import type { HelpJob, PreparedHelp } from './helpTypes.ts';
 
 export function runHelpJob(store: SessionStore, job: HelpJob): PreparedHelp {
   const { lab, state, eventCount, results } = job;

@@ -8,7 +8,7 @@ import { recordCheck } from '../labs/grading.ts';
 import { recordScore } from '../labs/results.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { summarizeChanges, type WorkChanges } from './changes.ts';
-import type { HelpJob } from './helpJob.ts';
+import type { HelpJob } from './helpTypes.ts';
 import type { TickJob } from './job.ts';
 
 /** Belongs to one attempt, and does nothing once another has replaced it. */

@@ -1,7 +1,7 @@
 // Prepares the diagnosis and the hints of the open lab in the background, while the user reads.
 import { checkStatusOf, type LabScore } from '#practice/labs/index.ts';
 import type { KnownHelp } from '#practice/session/hints/choose.ts';
-import type { PreparedHelp } from '#practice/session/ticks/helpJob.ts';
+import type { PreparedHelp } from '#practice/session/ticks/helpTypes.ts';
 import type { App } from '../../context.ts';
 import type { LiveGrader } from './liveGrader.ts';
 
