@@ -3,7 +3,9 @@
 import type { Instant } from '#lib/sim/index.ts';
 import { listRecurringLines } from '#linux/host/index.ts';
 import type { DriverProgram } from '#linux/shell/index.ts';
+import { createContainerWorld } from './containerWorld.ts';
 import type { Image, ProgramFactory } from './images/image.ts';
+import { resolveLaunch } from './launch.ts';
 import type {
   ContainerProgram,
   ContainerStartContext,
@@ -20,7 +22,6 @@ import { chunksToLines } from './shell/lines.ts';
 import { startNativeProgram } from './shell/native.ts';
 import { startCommandLine } from './shell/run.ts';
 import type { ContainerWait, ContainerWorld } from './shell/world.ts';
-import { createContainerWorld, resolveLaunch } from './start.ts';
 
 /** A running program and the time to advance it to. */
 export interface ProgramAdvanceRequest {

@@ -2,15 +2,17 @@
 // and can modify them.
 import { maxStoredFileBytes } from '#lib/limits.ts';
 import type { Instant } from '#lib/sim/index.ts';
+import { createContainerWorld } from './containerWorld.ts';
 import { type ContainerExecResult, Conversation, type StreamInputs, type WorldOptions } from './conversation.ts';
+import { applyImageToStart } from './imageDefaults.ts';
 import { reportLastingProcess } from './lastingProcess.ts';
+import { execProblem, resolveLaunch } from './launch.ts';
 import type { ContainerProgram, ContainerStartContext, FileChange } from './program.ts';
 import { imageOfStart } from './registry.ts';
 import { ReplayLog } from './replayLog.ts';
 import { runContainerArgv } from './shell/run.ts';
 import type { ContainerShellSession } from './shell/session.ts';
 import type { ContainerWorld } from './shell/world.ts';
-import { applyImageToStart, createContainerWorld, execProblem, resolveLaunch } from './start.ts';
 import { computeProgramUsage } from './usage.ts';
 
 export type { StreamInputs } from './conversation.ts';

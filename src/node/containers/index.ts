@@ -1,11 +1,11 @@
 // The public API of the container simulation, in which a container's behavior is a function of its image and start
 // parameters.
 
+import { applyImageToStart } from './imageDefaults.ts';
 import { getImageFiles } from './images/rootfs.ts';
 import type { ContainerProgram, ContainerStartContext, StartFailure } from './program.ts';
 import { imageOf, imageOfStart, lookUpImage } from './registry.ts';
 import { getPathKind } from './shell/directories.ts';
-import { applyImageToStart } from './start.ts';
 
 export { inHosts, parseResolvConf } from '#linux/shell/index.ts';
 export { advancePrograms, type ProgramAdvanceRequest, type ProgramAdvanceResult } from './advance.ts';
@@ -19,6 +19,7 @@ export {
 export { createKubectlEnvironment } from './images/kubectl/environment.ts';
 export { listNginxStatements } from './images/nginx/syntax.ts';
 export { describePlaceholder } from './images/placeholder.ts';
+export { runcFailurePrefix } from './launch.ts';
 export { mongosh } from './mongosh.ts';
 export { resolveContainerHostname, resolveInGo } from './nameResolution.ts';
 export { startProgram } from './prediction.ts';
@@ -48,7 +49,6 @@ export {
 } from './registry.ts';
 export { readFileAt } from './shell/files.ts';
 export { chunksToLines } from './shell/lines.ts';
-export { runcFailurePrefix } from './start.ts';
 export { computeProgramUsage, type ProgramUsage } from './usage.ts';
 
 export const isStartFailure = (started: ContainerProgram | StartFailure): started is StartFailure =>

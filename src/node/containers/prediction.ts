@@ -1,7 +1,9 @@
 // Predicts what a container's program will do if its environment does not change, by simulating it ahead without side
 // effects.
 import { afterAwakeTime, awakeBetween, type Instant } from '#lib/sim/index.ts';
+import { createContainerWorld } from './containerWorld.ts';
 import type { Image } from './images/image.ts';
+import { resolveLaunch } from './launch.ts';
 import type {
   ContainerProgram,
   ContainerResponse,
@@ -16,7 +18,6 @@ import { chunksToLines } from './shell/lines.ts';
 import { startNativeProgram } from './shell/native.ts';
 import { runContainerArgv, type ShellRunResult } from './shell/run.ts';
 import type { ContainerWorld } from './shell/world.ts';
-import { createContainerWorld, resolveLaunch } from './start.ts';
 
 /** Returns the predicted behavior of a container's program. The result is deterministic for a given start. */
 export function startProgram(given: ContainerStartContext): ContainerProgram | StartFailure {

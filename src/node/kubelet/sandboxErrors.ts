@@ -3,7 +3,7 @@
 import { podResources } from '#kubernetes/apis/quota.ts';
 import type { PodSpec } from '#kubernetes/apis/types.ts';
 import { lookUpImage } from '../containers/index.ts';
-import { runcFailurePrefix } from '../containers/start.ts';
+import { runcFailurePrefix } from '../containers/launch.ts';
 import { findTaskError, getContainerdConfig, getRuntimeHandlerError } from '../runtime/index.ts';
 import { hasImage, storeImage } from './images.ts';
 import { findResolverFileError, validatePodHostname } from './kubeletFiles.ts';

@@ -128,3 +128,14 @@ it('rejects a URL without a host', () =>
     'curl -sS http:///node01:1 2>&1 | cut -c1-45': 'curl: (7) Failed to connect to node01 port 1 \n',
     'wget http://$UNSET:30080/; echo $?': 'http://:30080/: Invalid host name.\n1\n',
   }));
+
+it('ip filters the interfaces by type', async () => {
+  const lines = [
+    `kubectl run a --image=nginx --overrides='{"spec":{"nodeName":"controlplane"}}'; sleep 30`,
+    'ip link show type bridge; ip address show type bridge; ip link show type bond',
+    'ip link show cni0; ip address show cni0',
+  ];
+  const [, byType, byName] = Object.values(await printed(lines, 'ssh controlplane'));
+  expect(byName).toContain('cni0: <');
+  expect(byType).toBe(byName);
+});

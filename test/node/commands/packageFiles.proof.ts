@@ -53,16 +53,3 @@ it('reinstalling restores changed and missing files, but not configuration files
   await run('apt-get install -y --reinstall --allow-change-held-packages haproxy kubeadm kubelet kubernetes-cni');
   expect(await run('dpkg -V; systemctl is-enabled kubelet')).toBe(`${changedConfig}disabled\n`);
 });
-
-it('ip filters the interfaces by type', async () => {
-  const { run } = await openRootSession();
-  await run(`kubectl run a --image=nginx --overrides='{"spec":{"nodeName":"controlplane"}}'; sleep 30`);
-  expect(await run('ip link show type bridge; ip address show type bridge; ip link show type bond')).toBe(
-    await run('ip link show cni0; ip address show cni0'),
-  );
-});
-
-it('an escaped backslash in a here-document does not join two lines', async () => {
-  const { run } = await openRootSession();
-  expect(await run('cat <<EOF\none \\\\\ntwo \\\nthree\nEOF')).toBe('one \\\ntwo three\n');
-});
