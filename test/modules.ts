@@ -218,6 +218,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
       'kubernetes/etcd',
       'kubernetes/client',
       'clients/kubectl',
+      'node/kubelet',
       'cluster',
       ...session,
     ],
@@ -236,7 +237,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
       'practice/live',
       ...session,
     ],
-    packages: files,
+    packages: [...files, 'node:timers/promises'],
   },
   'app/run': {
     imports: [
@@ -248,7 +249,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
       'linux/shell',
       'cluster',
     ],
-    packages: [...files, 'node:child_process'],
+    packages: [...files, 'node:child_process', 'node:timers/promises'],
   },
   'app/editor': {
     imports: [...below('app/editor'), 'linux/shell', 'node/commands', 'cluster', ...session],
@@ -291,6 +292,7 @@ export const modules: Readonly<Record<string, ModuleRule>> = {
       'node:net',
       'node:tls',
       'node:stream',
+      'node:timers/promises',
       'node:zlib',
       'node:crypto',
       'node:buffer',

@@ -37,9 +37,6 @@ export interface EtcdDataDirectories {
   last?: string;
   leader?: EtcdId;
   term?: number;
-  /** Legacy fields from versions with a single etcd: its start time and the image name in its file. */
-  openedAt?: Instant;
-  name?: string;
 }
 
 /** The numbers of exam tasks, keyed by the name of each task's host. */

@@ -18,7 +18,7 @@ export function findSleepTime(accessedAt: number): number {
 }
 
 export class ClusterClock {
-  private note: ClockRecord = { wall: 0, now: 0, accessedAt: 0 };
+  private note: ClockRecord = { wall: 0, now: 0, accessedAt: 0, id: '' };
   /** The most recent wall-clock reading. */
   private latest = 0;
   /** True if the record differs from the saved one. */
@@ -34,7 +34,7 @@ export class ClusterClock {
   }
 
   get id(): string {
-    return this.note.id ?? '';
+    return this.note.id;
   }
 
   /** Sets the current cluster time to `now`. */
@@ -48,7 +48,7 @@ export class ClusterClock {
       accessedAt: now,
       ...(deadline ? { end: deadline } : {}),
       guest: guest ?? false,
-      ...(id ? { id } : {}),
+      id,
     };
     this.isMoved = true;
   }

@@ -33,7 +33,7 @@ export async function runEditorShell(
   const root = realpathSync(mirror.root);
   const here = resolve(process.cwd());
   const cwd = here.startsWith(root) ? withSlashes(here.slice(root.length)) || '/' : '/';
-  const shell = new InteractiveShell(lease, { shells: [{ host, user, cwd }], history: [] }, () => {});
+  const shell = new InteractiveShell(lease, { shells: [{ host, user, cwd, history: [] }] }, () => {});
   const line = readEditorCommand(mirror, args);
 
   // Sync before and after the command, so that the command and the editor see each other's writes.

@@ -18,6 +18,6 @@ export interface ClockRecord {
   end?: SnapshotDeadline | undefined;
   /** True if the cluster belongs to a lab or an exam task and the user's sandbox is backed up. */
   guest?: boolean;
-  /** Changes whenever the cluster is replaced. Absent in older save files. */
-  id?: string;
+  /** Changes whenever the cluster is replaced. */
+  id: string;
 }

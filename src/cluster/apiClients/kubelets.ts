@@ -47,23 +47,12 @@ function findRegistrationError(
   return layer === 'authentication' ? cause : `Post "${access?.server}/api/v1/nodes": ${cause}`;
 }
 
-/** Hosts that an older version saved have no client, so it is loaded from the current files. */
-function migrateClient(host: HostState, now: Instant): KubeletClient {
-  const client = loadKubeletClient(host, now);
-  if (client.access && host.lostServer) client.access.server = host.lostServer;
-  if (host.lostServer ?? host.apiFailure)
-    host.apiError = { layer: 'address', cause: '', requests: {}, isRecorded: true };
-  delete host.lostServer;
-  delete host.apiFailure;
-  return client;
-}
-
 const standaloneError: ApiConnectionError = { layer: 'address', cause: 'standalone mode', requests: {} };
 
 /** Disconnects a running kubelet that cannot use the API server, and reconnects one that can again. */
 export function syncKubeletClient(host: HostState, { state, server, components, enqueue }: ApiClientDeps): void {
   const { hosts, sim } = state;
-  const client = host.kubeletClient ?? migrateClient(host, sim.now);
+  const client = host.kubeletClient ?? loadKubeletClient(host, sim.now);
   const config = describeClient(host, client, sim.now);
   host.kubeletClient = { ...client, isChecked: true };
 

@@ -143,8 +143,6 @@ class Members {
     private readonly enqueue: EnqueueReconcile,
   ) {
     this.data = state.data ??= { closed: {} };
-    const { name, closed } = this.data;
-    if (name !== undefined && !this.data.members) Object.assign(closed, { [name]: copyEtcdState(state.etcd) });
     this.open = this.data.members ??= {};
   }
 
@@ -346,11 +344,9 @@ export function syncEtcdMembers(state: ClusterState, enqueue: EnqueueReconcile):
   const { hosts, sim } = state;
   const running = runningIn(hosts);
   const isNew = state.data?.members === undefined;
-  const known = state.data?.openedAt;
   const members = new Members(state, enqueue);
   const { open } = members;
-  const first = isNew ? running.filter((each) => known === undefined || startOf(each) === known) : [];
-  if (hasAtLeast(first, 1)) members.adopt(first);
+  if (isNew && hasAtLeast(running, 1)) members.adopt(running);
   for (const name of Object.keys(open))
     if (!running.some((each) => each.host.name === name && startOf(each) === open[name]?.startedAt))
       members.close(name);

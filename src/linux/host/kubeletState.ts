@@ -26,9 +26,6 @@ export interface HostKubeletState {
    * its Lease, and `registration` is the error of its attempts to register its Node.
    */
   apiError?: ApiConnectionError & { isRecorded?: true; registration?: string };
-  /** What older versions stored instead of `apiError`. `lostServer` is the address that the kubelet read at startup. */
-  apiFailure?: string;
-  lostServer?: string;
   /** The UIDs of the Pods whose `immutable` objects are in the kubelet's cache. */
   immutableHolders?: string[];
 }

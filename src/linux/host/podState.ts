@@ -95,8 +95,6 @@ export interface ContainerRun {
   signal?: { at: Instant; name: string };
   /** Log lines that incoming requests have produced since then. */
   asked?: { at: Instant; text: string; stream: 'stdout' | 'stderr' }[];
-  /** Output produced by attach sessions, as stored by older versions. */
-  said?: { at: Instant; text: string; stream: 'stdout' | 'stderr' }[];
   /** The history of the program's connection status with the API server, oldest first. */
   standings?: ApiClientStatus[];
   /** Set once a program that watches the API has tried to connect. */
@@ -124,8 +122,6 @@ export interface ContainerRun {
    * they had at startup.
    */
   fixed?: Record<string, string>;
-  /** Other files from such volumes that the program read once and does not reread, as stored by older versions. */
-  read?: Record<string, string>;
   /** The outcome has been simulated only up to this time and must be reevaluated then. */
   knownUntil?: Instant;
 }

@@ -120,18 +120,8 @@ function commitRunProgress(
     run.log ??
     logPathOf(record, container.name, run.config?.attempt ?? getOwn(record.containers, container.name)?.restarts ?? 0);
   openLog(host, record, container.name, { id: run.id, path });
-  // Older versions stored the output of attached sessions separately, in `run.said`.
-  const logLines = [
-    ...lines,
-    ...(run.asked ?? []),
-    ...(run.said ?? []).flatMap(({ text, ...rest }) =>
-      text
-        .replace(/\n$/, '')
-        .split('\n')
-        .map((line) => ({ ...rest, text: line })),
-    ),
-  ];
-  updateTask(run, { past, log: path, asked: undefined, said: undefined });
+  const logLines = [...lines, ...(run.asked ?? [])];
+  updateTask(run, { past, log: path, asked: undefined });
   appendLog(
     host,
     path,

@@ -22,7 +22,6 @@ import {
   type ContainerStartContext,
   type FileChange,
   isStartFailure,
-  type ProgramReplayState,
   resolveContainerCommand,
   type StartFailure,
   startProgram,
@@ -100,7 +99,7 @@ export function buildProgramStart(
     ...(container.tty ? { tty: true } : {}),
     ...memoryLimit(sync, container),
     portsInUse: () => [...(run.taken ?? []), ...portsBefore(sync, container, run)],
-    past: pastOf(run),
+    past: run.past,
     ...(run.standings ? { standings: run.standings } : {}),
     ...(run.api ? { api: run.api } : {}),
     ...(run.recurring ? { recurring: run.recurring } : {}),
@@ -141,10 +140,6 @@ function portsBefore(sync: PodSyncContext, container: Container, run: ContainerR
     return isBefore ? (predictProgram(sync, other, earlier)?.ports ?? []).map(({ port }) => port) : [];
   });
 }
-
-/** Older versions saved only the files that a server had read. */
-const pastOf = ({ past, read, startedAt }: ContainerRun): ProgramReplayState | undefined =>
-  past ?? (read ? { until: startedAt - 1, read } : undefined);
 
 /** Whether the server is handling a real request, as opposed to a prediction. */
 export interface RequestMode {

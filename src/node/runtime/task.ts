@@ -14,7 +14,6 @@ type TaskField =
   | 'log'
   | 'past'
   | 'provides'
-  | 'said'
   | 'served'
   | 'signal'
   | 'writes';

@@ -26,7 +26,6 @@ export {
   findSolutionExpiry,
   type LabRecord,
   mergeProgress,
-  normalizeProgress,
   type Opened,
   type RealCluster,
   type RepairedTask,

@@ -215,12 +215,6 @@ const solutionMemory = 8 * 3600_000;
 export const findSolutionExpiry = ({ labs }: UserProgress, lab: string): Instant =>
   (labs[lab]?.solutionAt ?? Number.NEGATIVE_INFINITY) + solutionMemory;
 
-/** Fills in the fields that older versions did not save. */
-export const normalizeProgress = (saved: Partial<UserProgress>): UserProgress => ({
-  ...createEmptyProgress(),
-  ...saved,
-});
-
 /** Adds a later check, or later help, to an attempt that has been checked. */
 function updateAttempt(before: LabAttempt, { unchecked, ...attempt }: LabAttempt): LabAttempt {
   const faults = unchecked ? (before.faults ?? []) : mergeMistakes(before, attempt.faults ?? []);

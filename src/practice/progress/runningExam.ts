@@ -30,14 +30,12 @@ export interface RunningTask extends PlannedTask {
   spans?: readonly (readonly [from: number, to: number])[];
   /** The snapshot that `unchanged` checks compare with. Set once the task's cluster exists. */
   before?: LabSnapshot;
-  /** An earlier version created the task's cluster in advance, and the task has not been opened yet. */
-  ahead?: true;
   /**
    * The elapsed exam time, in milliseconds, at which the task's cluster was suspended. The cluster catches up when it
    * is resumed.
    */
   asideAt?: number;
-  /** Earlier releases had a terminal for each task. A task without a host still has. */
+  /** Only a task without a host has its own. */
   terminal?: SavedTerminalState;
 }
 
@@ -73,8 +71,6 @@ export interface RunningExam {
   /** The host on which the user starts, as of the last time a task was suspended. */
   bastion?: HostState;
   terminal?: SavedTerminalState;
-  /** The shell on the bastion host, which was all that the tasks' terminals shared in earlier releases. */
-  shell?: unknown;
   /** The time warnings that the user has seen, in minutes. */
   warned: number[];
   /** One line for each deviation from the plan. */

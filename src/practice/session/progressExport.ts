@@ -4,7 +4,7 @@ import { isNestedDeeperThan, isObject } from '#lib/json.ts';
 import { maxNestingDepth, nestingLimitMessage } from '#lib/limits.ts';
 import { fnv32 } from '#lib/sim/index.ts';
 import {
-  normalizeProgress,
+  createEmptyProgress,
   type UserProgress,
   upgradeLegacyProgress,
   upgradeProgressToFormat14,
@@ -70,7 +70,7 @@ export function parseProgressExport(text: string, name: string): UserProgress {
   const fault = validateProgress(file.progress);
   if (fault) throw new SessionError(`Cannot import ${name}: it contains invalid data (${fault}).`);
 
-  let progress = normalizeProgress(file.progress as Partial<UserProgress>);
+  let progress: UserProgress = { ...createEmptyProgress(), ...file.progress };
   if (file.format < 4) progress = upgradeLegacyProgress(progress);
   if (file.format < 13) progress = upgradeProgressToFormat14(progress);
   if (file.format < 15) progress = upgradeProgressToFormat16(progress);

@@ -85,10 +85,9 @@ export class UserTerminal {
     const installed = { ...hostCommands, ...surroundings.programs };
     const login = loginOf(this.cluster().state);
     const first = { host: login.host, user: login.user, cwd: getUserAccount(login.user).home };
-    const { history: common, ...state } = kept;
+    const state = { ...kept };
     this.state = state;
-    for (const { host, user, cwd, boot, memory, history = common, typed = history?.length ?? 0 } of state.shells
-      .length > 0
+    for (const { host, user, cwd, boot, memory, history, typed = history?.length ?? 0 } of state.shells.length > 0
       ? state.shells
       : [first as SavedShell]) {
       const found = land.hosts().find(({ name }) => name === host);

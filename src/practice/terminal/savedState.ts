@@ -19,8 +19,6 @@ export interface SavedShell {
 export interface TerminalState {
   /** The shells, the outermost first. */
   shells: SavedShell[];
-  /** Older versions had one history for all shells. */
-  history?: string[];
   /** The most recent screen output. */
   screen?: string;
   /** How many of the changes in the cluster's `login` the first shell has applied. */

@@ -27,7 +27,7 @@ it('follows the clock if the file is damaged or cannot be written', () => {
 it("moves a cluster's deadline together with the exam's timer", () => {
   let now = 900_000;
   const clock = new ClusterClock(() => now, home);
-  clock.set(0, { end: { wall: now + 60_000, folder: 'task' }, guest: true });
+  clock.set(0, { end: { wall: now + 60_000, folder: 'task' }, guest: true, id: 'a' });
   now += 20_000;
   clock.due();
   now = 100_000;

@@ -10,7 +10,7 @@ import type { Json } from '#lib/json.ts';
 import { Session } from '#practice/session/index.ts';
 import { extractArchive, savedDirectory } from './savedData.ts';
 
-/** The one value in the archives that a migration replaces. All others must stay as they are. */
+/** The one value in the archives that a migration replaces. Only the history of format 2 moves, and all others must stay. */
 const withNotScored = (progress: Json): Json =>
   JSON.parse(JSON.stringify(progress), (_, value) =>
     value?.findings?.[0]?.found === 'counts only together with another check that passes'
@@ -51,7 +51,8 @@ export function expectLabKept(file: string): void {
   const { store, session, expected, progress, format } = openSaved(file, 'lab');
   const loaded = store.readProgress();
   expect(file).toContain(`format-${format}.`);
-  expect(loaded).toMatchObject(progress);
+  const { history, ...terminal } = progress.terminal ?? {};
+  expect(loaded).toMatchObject(history ? { ...progress, terminal } : progress);
   for (const results of [loaded.attempts, loaded.exams]) expect(results).not.toEqual([]);
   // Before format 6, practice counted as evidence, and such a result keeps its worth.
   expect(loaded.attempts.some(({ legacy }) => legacy)).toBe(format < 6);

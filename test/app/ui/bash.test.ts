@@ -7,7 +7,6 @@ import { type LabLease, openLab } from '#app/cluster/index.ts';
 import { InteractiveShell } from '#app/shell/terminal.ts';
 import { Terminal } from '#app/ui/terminal/terminal.ts';
 import { Keyboard } from '#app/ui/tty/keyboard.ts';
-import { newTerminal } from '#practice/session/index.ts';
 import { piecesOf } from './bash/keys.mjs';
 
 interface Recorded {
@@ -41,7 +40,12 @@ const pause = (milliseconds: number) => vi.advanceTimersByTimeAsync(milliseconds
 const masked = (row: string): string => row.replace(/^(\[\d+\]) \d+$/, '$1 PID').replace(/^-bash: /, 'bash: ');
 
 it.each(recorded)('$name', async ({ columns, history, keys, rows, cursor }) => {
-  const shell = new InteractiveShell(lease, { ...newTerminal(), history: [...history] }, () => {}, {});
+  const shell = new InteractiveShell(
+    lease,
+    { shells: [{ host: 'base', user: 'candidate', cwd: '/home/candidate', history: [...history] }] },
+    () => {},
+    {},
+  );
   const terminal = new Terminal({
     shell,
     changed: () => {},

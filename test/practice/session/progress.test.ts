@@ -6,7 +6,6 @@ import {
   createEmptyProgress,
   type LabAttempt,
   mergeProgress,
-  normalizeProgress,
   type UserProgress,
   upgradeLegacyProgress,
   validateProgress,
@@ -338,7 +337,7 @@ it('loads records from older versions that have no attempts', () => {
     opened: { lab: 'st-1', hints: 1, before: { objects: {}, files: {} } },
   };
   store.changeProgress(
-    (draft) => void Object.assign(draft, upgradeLegacyProgress(normalizeProgress(structuredClone(old)))),
+    (draft) => void Object.assign(draft, upgradeLegacyProgress({ ...draft, ...structuredClone(old) })),
   );
   expect(session.current()).toMatchObject({ lab: { id: 'st-1' }, hintsLeft: 0 });
   expect(session.progress.view().total).toMatchObject({ solved: 1, tried: 1 });

@@ -3,9 +3,13 @@
 
 import { upgradeProgressToFormat16 } from '#practice/progress/index.ts';
 import type { Migration } from '../savedKinds.ts';
+import { unifyClusterShapes } from './clusters.ts';
+import { unifyTerminals } from './terminals.ts';
 
 /** In the order in which they run. */
 export const listMigrationsToFormat16 = (): readonly Migration[] => [
   { progress: upgradeProgressToFormat16 },
-  { clock: (clock) => ({ ...clock, accessedAt: clock.now }) },
+  { clock: (clock) => ({ ...clock, id: clock.id ?? '', accessedAt: clock.now }) },
+  unifyTerminals,
+  unifyClusterShapes,
 ];

@@ -155,7 +155,7 @@ export class ExamRepairs {
     const { opened } = this.store.readProgress();
     if (opened?.lab !== lab || opened.solvedAt !== undefined) return false;
 
-    // An earlier release saved the repair of an exam task as a retry.
+    // A retry of an exam task, which has a host, becomes its repair.
     const { isGraded, saves } = rulesOf(classifyAttempt(opened));
     return !isGraded && (saves !== 'nothing' || opened.retry?.host !== undefined);
   }

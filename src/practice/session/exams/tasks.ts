@@ -159,7 +159,6 @@ export class ExamTasks {
       draft.current = task.n;
       draft.since = now;
       if (displayed !== undefined) setDisplayedTask(draft, displayed, now, store.now());
-      delete taskIn(draft, task.n).ahead;
     });
 
     const resumed = catchUpSuspended(withExamBastion(state, exam, task), task, elapsedExamTime(exam, now));
@@ -358,7 +357,7 @@ export class ExamTasks {
 }
 
 /** A task that was prepared in advance but never opened cannot contain any work. */
-const wasConnected = ({ before, ahead }: RunningTask): boolean => before !== undefined && !ahead;
+const wasConnected = ({ before }: RunningTask): boolean => before !== undefined;
 
 export const wasOpened = ({ displays = [] }: RunningExam, task: RunningTask): boolean =>
   wasConnected(task) || displays.some((display) => display.task === task.n);

@@ -1,7 +1,7 @@
 // The exam's terminal, which all tasks share: its saved tabs, and the clusters of the hosts that they are logged in to.
 import { Cluster } from '#cluster/index.ts';
 import type { RunningExam, RunningTask } from '../../progress/index.ts';
-import type { SavedShell, TerminalState } from '../../terminal/index.ts';
+import type { TerminalState } from '../../terminal/index.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { findTaskOfHost } from './hosts.ts';
 import { taskStorageKey } from './tasks.ts';
@@ -9,11 +9,10 @@ import { taskStorageKey } from './tasks.ts';
 const findTask = (exam: RunningExam | undefined, n = exam?.current): RunningTask | undefined =>
   exam?.tasks.find((task) => task.n === n);
 
-/** An exam that an earlier release started continues with the terminal of its connected task. */
-function terminalOf(exam: RunningExam): TerminalState | undefined {
-  const saved = (exam.terminal ?? findTask(exam)?.terminal) as TerminalState | undefined;
-  if (exam.terminal || exam.shell === undefined) return saved;
-  return { ...saved, shells: [exam.shell as SavedShell, ...(saved?.shells.slice(1) ?? [])] };
+/** Tasks without a host have no common base host, so each has its own terminal. */
+function findOwner(exam: RunningExam): RunningExam | RunningTask {
+  const task = findTask(exam);
+  return task && task.host === undefined ? task : exam;
 }
 
 export class ExamTerminal {
@@ -38,15 +37,14 @@ export class ExamTerminal {
 
   read(): TerminalState | undefined {
     const exam = this.store.readExam();
-    return exam && terminalOf(exam);
+    return exam && (findOwner(exam).terminal as TerminalState | undefined);
   }
 
   update(change: (saved: TerminalState | undefined) => TerminalState): void {
     this.store.changeExam((exam) => {
-      const task = findTask(exam);
-      if (!exam || !task) return exam;
-      const owner = task.host === undefined ? task : exam;
-      owner.terminal = { ...structuredClone(change(terminalOf(exam))) };
+      if (!exam || !findTask(exam)) return exam;
+      const owner = findOwner(exam);
+      owner.terminal = { ...structuredClone(change(owner.terminal as TerminalState | undefined)) };
       return exam;
     });
   }

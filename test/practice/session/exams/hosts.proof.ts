@@ -1,5 +1,7 @@
 // Tests exam navigation between the base host, each task's host, and nodes.
+
 import { describe, expect, it } from 'vitest';
+import { migrateSaved } from '#app/store/migrations.ts';
 import type { ExamPlan, Lab } from '#practice/labs/index.ts';
 import { assignTaskHostnames } from '#practice/session/exams/hosts.ts';
 import type { ExamTask } from '#practice/session/index.ts';
@@ -331,7 +333,8 @@ it('continues with the terminal that an earlier release saved for the open task'
     if (!exam?.tasks[0]) return exam;
     delete exam.displays;
     exam.tasks[0].terminal = { shells: [shellOn('base', '/'), shellOn(first, '/opt')] };
-    return { ...exam, shell: shellOn('base', '/tmp') };
+    const saved = { ...exam, shell: shellOn('base', '/tmp') };
+    return migrateSaved('exam', saved, { format: 15 });
   });
   candidate.session.exam.display(2);
   expect(candidate.session.exam.running()).toMatchObject({ current: 2, connected: 1 });
@@ -376,11 +379,11 @@ it('resumes an exam that was started without task hosts', async () => {
   expect(await candidate.type('k get configmap map')).toBe(
     screen('candidate@base:~$ k get configmap map', 'Error from server (NotFound): configmaps "map" not found'),
   );
-  // The saved terminal state also had an older format.
+  // Each task has its own terminal.
   candidate.store.changeExam((exam) => {
     for (const task of exam?.tasks ?? [])
       if (task.n === 1)
-        task.terminal = { shells: [{ host: 'base', user: 'candidate', cwd: '/opt' }], history: ['k get pods'] };
+        task.terminal = { shells: [{ host: 'base', user: 'candidate', cwd: '/opt', history: ['k get pods'] }] };
     return exam;
   });
   candidate.open(1);
