@@ -28,6 +28,7 @@ twoTypes: The command has the type twice. Omit {word}.
 format: There is no output format {word}. The closest is {meant}.
 pair: On the command line, join a key and its value with `=`, and without spaces.
 edit: kubectl rejected your edit, and saved a copy as {file}. Edit the object again, or correct the copy and pass it to `kubectl replace -f`.
+emptyVariable: The variable {name} is empty, so the request goes to `{url}`.
 renamed: '`kubectl edit` cannot change the apiVersion, the kind or the name of an object. Create a new object instead.'
 rejected: The manifest {file} is not valid.
 message: '{file} contains the message `{line}`, not a manifest. kubectl prints a manifest only with `--dry-run=client -o yaml`, which must come before any `--`.'

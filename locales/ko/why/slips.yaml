@@ -27,6 +27,7 @@ twoTypes: 명령에 타입이 두 번 있습니다. {word}을(를) 빼세요.
 format: '{word} 출력 형식은 없습니다. 가장 비슷한 형식은 {meant}입니다.'
 pair: 명령줄에서는 키와 값을 공백 없이 `=`로 연결합니다.
 edit: kubectl이 편집 내용을 거부하고 사본을 {file}에 저장했습니다. 오브젝트를 다시 편집하거나, 사본을 고친 뒤 `kubectl replace -f`에 전달하세요.
+emptyVariable: 변수 {name}의 값이 비어 있어서 요청이 `{url}` 주소로 전송됩니다.
 renamed: '`kubectl edit`으로는 오브젝트의 apiVersion, kind, 이름을 바꿀 수 없습니다. 새 오브젝트를 생성하세요.'
 rejected: '{file} 매니페스트가 유효하지 않습니다.'
 message: '{file} 파일에는 매니페스트가 아니라 `{line}` 메시지가 들어 있습니다. kubectl은 `--dry-run=client -o yaml`이 있어야 매니페스트를 출력하며, 이 플래그는 `--` 앞에 와야 합니다.'

@@ -7,6 +7,7 @@ import { fromOutside } from '#cluster/externalTraffic.ts';
 import { takeUnseenNotices } from '#cluster/notices.ts';
 import { type ClusterState, selectedReleaseOf } from '#cluster/state.ts';
 import { download } from '#kubernetes/addons/published.ts';
+import { ErrorOutput } from '#lib/effects.ts';
 import { restrictEscapes } from '#lib/formats/terminalOutput.ts';
 import type { Program, Wait } from '#lib/sim/index.ts';
 import { awakeBetween } from '#lib/sim/index.ts';
@@ -68,16 +69,22 @@ function* recordFailure(
 ): Program<number> {
   const { stderr } = environment;
   let output = '';
+  const errors = new ErrorOutput();
   let input: string | undefined;
   environment.stderr = (text) => {
     output = (output + text).slice(-maxFailureOutput);
+    errors.add(text);
     stderr(text);
   };
   let hasIgnoredPatch = false;
   environment.notePatch = ({ isIgnored }) => {
     hasIgnoredPatch ||= isIgnored;
   };
-  const describe = () => ({ command: { argv, cwd: process.cwd(), kubeconfig: process.env.KUBECONFIG, input }, output });
+  const describe = () => ({
+    command: { argv, cwd: process.cwd(), kubeconfig: process.env.KUBECONFIG, input },
+    output,
+    error: errors.error,
+  });
   let endWaiting: (() => void) | undefined;
 
   const program = start();

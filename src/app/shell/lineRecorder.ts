@@ -191,6 +191,7 @@ export function* recordLine(
         ? { shell: { ...shell, history: [] }, line, shown, input: input.length > maxInputLength ? '' : input }
         : { shown },
       output,
+      error: effects.summarize(status).error?.text,
     }));
 
   return status;

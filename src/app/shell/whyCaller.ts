@@ -111,13 +111,13 @@ const replayOutput = (line: string, output: string): UserCommand => ({
   },
 });
 
-function restoreFailure(lease: LabLease, { command: saved, output, isLatest }: LoadedFailure): RecordedFailure {
+function restoreFailure(lease: LabLease, { command: saved, output, error, isLatest }: LoadedFailure): RecordedFailure {
   if (!('shell' in saved || 'argv' in saved)) return { command: replayOutput(saved.shown, output), isLatest };
   const command =
     'shell' in saved
       ? { ...commandInShell(saved.shell, saved.line, saved.input), line: saved.shown }
       : { ...localCommand(lease, saved.argv, saved.cwd, saved.kubeconfig), input: saved.input };
-  return { command: { ...command, recordedOutput: output }, isLatest };
+  return { command: { ...command, recordedOutput: output }, error, isLatest };
 }
 
 function readFailure(lease: LabLease): RecordedFailure | undefined {

@@ -19,13 +19,15 @@ interface SavedFailure {
   at: number;
   command: FailedCommand;
   output: string;
+  /** Its first error, if it had one. */
+  error?: string | undefined;
   /** For an interrupted command, which may only have been watching: the failures before it, the latest first. */
   earlier?: LoadedFailure[];
 }
 
 export type LoadedFailure = Omit<SavedFailure, 'earlier'> & { isLatest: boolean };
 
-type FailureDetails = Pick<SavedFailure, 'command' | 'output'>;
+type FailureDetails = Pick<SavedFailure, 'command' | 'output' | 'error'>;
 
 interface FailureOwner {
   readonly directory: string;

@@ -34,7 +34,7 @@ export function findNamedValue(words: readonly string[], name: string): string |
   return words[at] === name ? words[at + 1] : words[at]?.slice(name.length + 1);
 }
 
-const hasExpansion = (word: string): boolean => /[$`]/.test(word.replace(/'[^']*'/g, ''));
+export const hasExpansion = (word: string): boolean => /[$`]/.test(word.replace(/'[^']*'/g, ''));
 
 /** Returns the line with the arguments that a failed kubectl or helm has received, in place of an alias or of variables. */
 export function expandFailedCommand({ command, effects }: CommandTrace): string {

@@ -165,6 +165,13 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
   };
 }
 
+/** Whether a repeated command hangs, or fails as it did before. Times and ports differ, and a terminal adds or hides lines. */
+export function repeatsError({ status, output, effects }: CommandTrace, error: string): boolean {
+  const normalize = (text: string): string => text.replace(/[\d\s*]+/g, '');
+  const [start = ''] = error.split('…');
+  return status === undefined || normalize(`${effects?.error?.text ?? ''}\n${output}`).includes(normalize(start));
+}
+
 /** Each call of the result runs on a new copy of `state`. */
 export function openUserShell(state: ClusterState, { withLine, files, input }: UserCommand): UserShell | undefined {
   if (!withLine) return undefined;

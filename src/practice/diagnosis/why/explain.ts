@@ -16,6 +16,7 @@ import { explainMissingMirrorPod } from '../../why/hosts/missingMirror.ts';
 import { listRefusalSymptoms } from '../../why/hosts/refusals.ts';
 import { listHostSymptoms } from '../../why/hosts/symptoms.ts';
 import { followChain } from '../../why/index.ts';
+import { findEmptyVariable } from '../../why/input/emptyVariable.ts';
 import { findPatchError } from '../../why/input/patches.ts';
 import { inCommand } from '../../why/input/proposals.ts';
 import { findRemovedUsage } from '../../why/input/removed.ts';
@@ -178,7 +179,7 @@ export function askAboutCommand(state: ClusterState, command: UserCommand): Expl
   const context = createWhyContext(cluster.state);
   const subject = command.line;
   const shell = trace.status || trace.effects?.error ? openUserShell(state, command) : undefined;
-  const unavailable = findCommandLimit(trace, context) ?? findRemovedUsage(trace);
+  const unavailable = findCommandLimit(trace, context) ?? findRemovedUsage(trace) ?? findEmptyVariable(typed);
   if (unavailable) return { steps: [], cause: unavailable, state: 'failing', subject };
 
   // A command on the wrong host, or with a patch that is ignored, can exit with 0.

@@ -6,7 +6,7 @@ import { runCancelable } from '#lib/sim/index.ts';
 import { formatObjectId } from '../../diagnosis/compare/objects.ts';
 import { hidesFault } from '../../diagnosis/hidden.ts';
 import type { Diagnosis } from '../../diagnosis/types.ts';
-import type { UserCommand } from '../../diagnosis/why/context.ts';
+import { copyCluster, repeatsError, traceCommand, type UserCommand } from '../../diagnosis/why/context.ts';
 import { verifyChain } from '../../diagnosis/why/evidence.ts';
 import {
   changesConfiguration,
@@ -33,6 +33,8 @@ export type WhyTarget =
 
 export interface RecordedFailure {
   command: UserCommand;
+  /** The first error that the user saw. */
+  error?: string | undefined;
   /** False if another command has succeeded since. */
   isLatest: boolean;
   /** If the command was interrupted, it may only have been watching one of these failures. */
@@ -135,7 +137,7 @@ function explainWithoutTarget(
   const { state } = cluster;
   const failure = caller.readFailure();
   const symptoms = explainSymptoms(state);
-  for (const { command, isLatest } of failure ? [failure, ...(failure.earlier ?? [])] : []) {
+  for (const { command, error, isLatest } of failure ? [failure, ...(failure.earlier ?? [])] : []) {
     const isIntended = step?.output && matchesStepOutput(step, command.recordedOutput ?? '');
     if (isIntended || (!isLatest && changesConfiguration(state, command))) continue;
 
@@ -144,7 +146,10 @@ function explainWithoutTarget(
     const hasLoggedIn = host !== command.host && state.hosts.some(({ name }) => name === host);
     if (hasLoggedIn && failed.explanation.cause?.kind === 'wrongHost') continue;
 
-    if (isStillRelevant(failed.explanation, isLatest))
+    // An editor session cannot be repeated.
+    const isSameFailure = (): boolean =>
+      failed.explanation.isRejectedEdit ?? (!error || repeatsError(traceCommand(copyCluster(state), command), error));
+    if (isStillRelevant(failed.explanation, isLatest) && isSameFailure())
       return {
         ...verifyChain(state, failed.explanation, failed),
         others: listOthers(failed.explanation, symptoms),

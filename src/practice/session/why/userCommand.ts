@@ -8,6 +8,15 @@ import { getUserAccount, parseSshArguments } from '#node/commands/index.ts';
 import { commandInShell, copyCluster, traceCommand, type UserCommand } from '../../diagnosis/why/context.ts';
 import { type Explanation, explainCommand } from '../../diagnosis/why/explain.ts';
 import { loginOf } from '../../terminal/login.ts';
+import { hasExpansion } from '../../why/commandLine.ts';
+import { findEmptyVariable } from '../../why/input/emptyVariable.ts';
+import type { CommandTrace } from '../../why/types.ts';
+
+/** The local shell has expanded them. Undefined if ssh hangs, if they differ in a loop, or if they were too long to record. */
+function findReceivedArguments({ effects }: CommandTrace): readonly string[] | undefined {
+  const [run, other] = effects?.programs.filter(({ argv }) => argv[0] === 'ssh') ?? [];
+  return other || run?.argv.some((word) => word.endsWith('…')) ? undefined : run?.argv.slice(1);
+}
 
 /** Returns undefined unless the whole line is one ssh command that connects. `wrap` replaces its remote command. */
 function findRemoteCommand(
@@ -16,10 +25,15 @@ function findRemoteCommand(
 ): { remote: UserCommand; wrap(line: string): string } | undefined {
   const [ssh, ...others] = findSimpleCommands(command.line);
   if (ssh?.words[0] !== 'ssh' || others.length + ssh.redirects.length > 0) return undefined;
-  const { name, user = loginOf(state).user, command: rest } = parseSshArguments(ssh.values.slice(1));
-  if (!name || rest.length === 0) return undefined;
-  const { status, effects } = traceCommand(copyCluster(state), command);
-  if (status === 255) return undefined;
+  const typed = parseSshArguments(ssh.values.slice(1));
+  if (typed.command.length === 0) return undefined;
+
+  const trace = traceCommand(copyCluster(state), command);
+  const { status, effects } = trace;
+  const args = ssh.words.some(hasExpansion) ? findReceivedArguments(trace) : ssh.values.slice(1);
+  const { name, user = loginOf(state).user, command: rest } = parseSshArguments(args ?? []);
+  if (!name || rest.length === 0 || status === 255 || findEmptyVariable(trace)) return undefined;
+
   // The destination can be an address, or the host on which the lab's own terminal runs the command without ssh.
   const line = rest.join(' ');
   const programs = effects?.programs ?? [];
@@ -35,7 +49,7 @@ function findRemoteCommand(
     isHanging || programs.at(-1)?.argv[0] === 'ssh'
       ? commandInShell(shell, line, command.input)
       : command.withLine?.(line, command.input);
-  const wrap = (fix: string): string => ssh.replace([...ssh.words.slice(0, -rest.length), quoteWord(fix)]);
+  const wrap = (fix: string): string => ssh.replace([...ssh.words.slice(0, -typed.command.length), quoteWord(fix)]);
   return remote && { remote: { ...remote, recordedOutput: command.recordedOutput, taskHost: command.taskHost }, wrap };
 }
 

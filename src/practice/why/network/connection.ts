@@ -179,7 +179,7 @@ function explainDelivery(question: ConnectionQuestion, service: Service | undefi
   if (server && flow.outcome === 'refused')
     return podExists(server, context) ? explainClosedPort(server, port, service, context) : { steps: [] };
 
-  const host = findHostAt(ip.startsWith('127.') ? flow.client : ip, context);
+  const host = findDestinationHost(flow, context);
   if (host && flow.outcome === 'refused' && !service) return explainHostPort(host, flow, context);
   if (service && !server && !host) return { steps: [], next: { about: 'service', service } };
   if (server || host || flow.outcome !== 'unreachable') return { steps: [] };
@@ -191,6 +191,11 @@ function explainDelivery(question: ConnectionQuestion, service: Service | undefi
       ({ question }) => question.about === 'route' && question.object.kind === 'Gateway',
     )?.question,
   };
+}
+
+/** A loopback address belongs to the client. */
+function findDestinationHost({ asked, client }: NetworkFlow, context: WhyContext): HostState | undefined {
+  return findHostAt(asked.ip.startsWith('127.') ? client : asked.ip, context);
 }
 
 function describeForwarding(service: Service, { asked, server, outcome }: NetworkFlow): Step[] {
@@ -216,7 +221,7 @@ export function explainConnection(question: ConnectionQuestion, context: WhyCont
   const isNode = (host: HostState | undefined): host is HostState =>
     host !== undefined && view.nodes().some(({ metadata }) => metadata.name === nodeNameOf(host));
   const source = findHostAt(flow.client, context);
-  const target = findHostAt(ip, context);
+  const target = findDestinationHost(flow, context);
   const addressed = findServiceAt(ip, context);
   if (source && !isNode(source) && flow.outcome === 'timeout' && (addressed?.spec.clusterIP === ip || view.podAt(ip)))
     return explainOutsideClient(source, ip);
