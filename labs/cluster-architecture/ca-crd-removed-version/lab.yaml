@@ -30,7 +30,7 @@ task: |
   2. Write the storage version of the kind `Crossing`, such as `v3`, to `~/storage-version.txt`.
   3. Convert the manifest to a served version, keeping the meaning of all its settings, and create the object.
 
-  Do not modify the CRDs.
+  Do not modify or delete the CRDs.
 passages:
   1: custom-resources#explore-an-unfamiliar-api
   2: custom-resources#versions

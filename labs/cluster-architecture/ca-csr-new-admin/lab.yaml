@@ -122,7 +122,6 @@ checks:
     title: Her kubeconfig has no other credentials
     why: Anyone who receives a kubeconfig can use all of the credentials in it.
     weight: 5
-    maxPoints: 60
     kept: true
     path: ines.conf
     as: yaml

@@ -139,7 +139,6 @@ checks:
     title: All Secrets are readable and have their original data
     why: The API server can read a Secret only if one of the configured providers matches the way it was stored.
     weight: 20
-    maxPoints: 60
     host: controlplane
     run:
       listed: sleep 45; kubectl --kubeconfig /etc/kubernetes/admin.conf get secrets -A -o jsonpath='{range .items[*]}{.metadata.namespace}/{.metadata.name}={.data},{end}'

@@ -112,7 +112,6 @@ checks:
     title: The original data directory is kept
     why: The original directory holds everything written since the snapshot and lets you undo a failed restore.
     weight: 10
-    maxPoints: 60
     kept: true
     host: controlplane
     remember: [/var/lib/etcd/member]

@@ -27,7 +27,7 @@ task: |
   2. Using Helm, install the release `flagship` with the same version and configuration in the new namespace
      `__SPACE__`.
 
-  Do not change other values. Do not modify the existing CRDs or make them part of the release.
+  Do not change other values. Do not modify or delete the existing CRDs, or make them part of the release.
 passages:
   1: helm#inspect-releases-and-render-templates
   2: helm#find-and-install-a-chart
@@ -85,6 +85,7 @@ checks:
     title: flagship.yaml has no other changed values
     why: A file that is rendered with other values does not describe the release.
     weight: 5
+    slight: true
     kept: true
     path: flagship.yaml
     as: manifests
@@ -135,6 +136,7 @@ checks:
     title: The release has no other changed values
     why: Helm can upgrade and roll back only what is recorded in a release, including its chart version and values.
     weight: 5
+    slight: true
     kept: true
     host: controlplane
     run:

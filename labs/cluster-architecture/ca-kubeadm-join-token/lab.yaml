@@ -106,7 +106,6 @@ checks:
     title: The node has only its own credentials
     why: Admin credentials on a worker node give anyone who compromises that node control of the whole cluster.
     weight: 10
-    maxPoints: 60
     host: __NODE__
     kept: true
     conditions:
@@ -135,7 +134,6 @@ checks:
     title: All bootstrap tokens expire
     why: Anyone who obtains a token that never expires can join a node to the cluster at any time.
     weight: 10
-    maxPoints: 60
     resource: secrets
     namespace: kube-system
     where: object.type == "bootstrap.kubernetes.io/token" && !has(object.data.expiration)

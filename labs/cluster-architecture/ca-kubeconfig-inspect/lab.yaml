@@ -107,6 +107,7 @@ checks:
     title: vineyard.conf is unchanged
     why: Switching the context rewrites the file, and sends its owner's next command to another cluster.
     weight: 10
+    slight: true
     path: vineyard.conf
 explanation: |
   The `kubectl config` commands work only on the file and need no cluster. The name of an entry in `users` is only a

@@ -232,9 +232,10 @@ checks:
     resource: deployments.apps
     namespace: stage-line
     name: s-press
+    allowRecreate: true
     fields: [spec, metadata.labels]
     objects:
-      - {namespace: stage-line, except: [services/s-press]}
+      - {namespace: stage-line, except: [services/s-press], allowRecreate: true}
   - id: stage-service
     kind: unchanged
     title: The staging Service is unchanged
@@ -243,9 +244,10 @@ checks:
     resource: services
     namespace: stage-line
     name: s-press
+    allowRecreate: true
     fields: [spec, metadata.labels]
     objects:
-      - {resource: services, namespace: stage-line, name: s-press}
+      - {resource: services, namespace: stage-line, name: s-press, allowRecreate: true}
 explanation: |
   Kustomize also updates references between resources, so the Deployment automatically uses the generated ConfigMap's
   new name. The deprecated `commonLabels` adds a label to selectors too. That works for a new Deployment, but fails for

@@ -93,10 +93,11 @@ checks:
     resource: serviceaccounts
     namespace: lantern
     name: trimmer
+    allowRecreate: true
     fields: [automountServiceAccountToken]
     objects:
-      - {resource: serviceaccounts, namespace: lantern, name: trimmer}
-      - {resource: deployments.apps, namespace: lantern, name: display}
+      - {resource: serviceaccounts, namespace: lantern, name: trimmer, allowRecreate: true}
+      - {resource: deployments.apps, namespace: lantern, name: display, allowRecreate: true}
   - id: not-manual
     kind: absent
     title: No Pod was annotated manually

@@ -106,6 +106,7 @@ checks:
     resource: roles.rbac.authorization.k8s.io
     namespace: payroll
     name: credentials
+    allowRecreate: true
     fields: [rules]
   - id: pod-role
     kind: unchanged
@@ -115,9 +116,10 @@ checks:
     resource: roles.rbac.authorization.k8s.io
     namespace: payroll
     name: workloads
+    allowRecreate: true
     fields: [rules]
     objects:
-      - {resource: roles.rbac.authorization.k8s.io, except: [credentials], fields: [rules]}
+      - {resource: roles.rbac.authorization.k8s.io, except: [credentials], fields: [rules], allowRecreate: true}
   - id: cluster-role
     kind: unchanged
     title: The ClusterRoles are unchanged
@@ -125,9 +127,10 @@ checks:
     weight: 3
     resource: clusterroles.rbac.authorization.k8s.io
     name: settings-reader
+    allowRecreate: true
     fields: [rules]
     objects:
-      - {resource: clusterroles.rbac.authorization.k8s.io, fields: [rules, aggregationRule]}
+      - {resource: clusterroles.rbac.authorization.k8s.io, fields: [rules, aggregationRule], allowRecreate: true}
 explanation: |
   RBAC has no deny rules, so every binding that grants the access must be changed. A binding can name a ServiceAccount
   directly, or as the user `system:serviceaccount:NAMESPACE:NAME`. The RoleBinding `reconciliation` is for a different

@@ -126,6 +126,7 @@ checks:
     resource: rolebindings.rbac.authorization.k8s.io
     namespace: __SPACE__
     name: __ACCOUNT__
+    allowRecreate: true
 exemptions:
   - proof: widening
     lists: [verbs]

@@ -140,9 +140,10 @@ checks:
     resource: deployments.apps
     namespace: sawmill
     name: blade
-    fields: [metadata.uid, spec]
+    allowRecreate: true
+    fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: sawmill, name: blade}
+      - {resource: deployments.apps, namespace: sawmill, name: blade, allowRecreate: true}
   - id: open
     kind: absent
     title: No node is cordoned

@@ -98,7 +98,7 @@ checks:
         expect: one endpoint for each Pod labeled app=__APP__
         found: string(size(endpoints(objects))) + " endpoints for " + string(size(pods)) + " Pods"
   - id: readiness-kept
-    kind: object
+    kind: converge
     title: The number and the readiness of the Pods are unchanged
     why: A Pod that is forced to be ready receives traffic that it may be unable to serve.
     weight: 5
@@ -108,6 +108,7 @@ checks:
     selector: kubernetes.io/service-name=__APP__
     with:
       pods: {resource: pods, namespace: gallery, selector: app=__APP__}
+    within: 60
     conditions:
       - that: pods.filter(p, hasCondition(p, "Ready")).size() == 3
         expect: 3 ready Pods, as at the start

@@ -153,9 +153,10 @@ checks:
     resource: services
     namespace: exchange
     name: trunks
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: services, namespace: exchange, name: trunks}
+      - {resource: services, namespace: exchange, name: trunks, allowRecreate: true}
 explanation: |
   The name of a regular Service resolves to its cluster IP, and the name of a headless Service to the addresses of its
   ready Pods. A Pod's own record under a headless Service is `HOSTNAME.SUBDOMAIN.NAMESPACE.svc.cluster.local`. It uses

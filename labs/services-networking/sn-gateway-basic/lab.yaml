@@ -126,6 +126,7 @@ checks:
     title: No other route is attached to the Gateway
     why: The rules of all attached routes are merged, so another route can take over requests.
     weight: 10
+    slight: true
     kept: true
     resource: httproutes.gateway.networking.k8s.io
     with:

@@ -114,9 +114,10 @@ checks:
     resource: gateways.gateway.networking.k8s.io
     namespace: __NS__
     name: entrance
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: gateways.gateway.networking.k8s.io, namespace: __NS__, name: entrance}
+      - {resource: gateways.gateway.networking.k8s.io, namespace: __NS__, name: entrance, allowRecreate: true}
   - id: route
     kind: unchanged
     title: The existing HTTPRoute is unchanged
@@ -125,9 +126,10 @@ checks:
     resource: httproutes.gateway.networking.k8s.io
     namespace: __NS__
     name: to-https
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: httproutes.gateway.networking.k8s.io, namespace: __NS__, name: to-https}
+      - {resource: httproutes.gateway.networking.k8s.io, namespace: __NS__, name: to-https, allowRecreate: true}
   - id: brochure
     kind: unchanged
     title: The Service brochure is unchanged
@@ -136,9 +138,10 @@ checks:
     resource: services
     namespace: __NS__
     name: brochure
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: services, namespace: __NS__, name: brochure}
+      - {resource: services, namespace: __NS__, name: brochure, allowRecreate: true}
   - id: tickets
     kind: unchanged
     title: The Service tickets is unchanged
@@ -147,9 +150,10 @@ checks:
     resource: services
     namespace: __NS__
     name: tickets
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: services, namespace: __NS__, name: tickets}
+      - {resource: services, namespace: __NS__, name: tickets, allowRecreate: true}
   - id: tides
     kind: unchanged
     title: The Service tides is unchanged
@@ -158,9 +162,10 @@ checks:
     resource: services
     namespace: __NS__
     name: tides
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: services, namespace: __NS__, name: tides}
+      - {resource: services, namespace: __NS__, name: tides, allowRecreate: true}
 exemptions:
   - {proof: findings, scripts: [both-listeners.sh], reason: The check sends a request because many sets of rules are correct.}
 explanation: |

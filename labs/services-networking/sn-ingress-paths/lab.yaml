@@ -94,6 +94,7 @@ checks:
     title: The Ingress has no rules for other hosts
     why: A rule for another host, or for any host, exposes the Services under names that were not intended.
     weight: 5
+    slight: true
     kept: true
     resource: ingresses.networking.k8s.io
     namespace: __NS__

@@ -76,9 +76,10 @@ checks:
     resource: deployments.apps
     namespace: bar
     name: coffee
-    fields: [metadata.uid, spec]
+    allowRecreate: true
+    fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: bar, name: coffee}
+      - {resource: deployments.apps, namespace: bar, name: coffee, allowRecreate: true}
 exemptions:
   - {proof: findings, scripts: [unknown-controller.sh], reason: The check sends a request because many sets of rules are correct.}
 explanation: |

@@ -137,7 +137,6 @@ checks:
     title: The Secret is unchanged
     why: Existing clients trust this certificate, and the process that renews it depends on the original Secret.
     weight: 10
-    maxPoints: 60
     resource: secrets
     namespace: post
     name: __SECRET__

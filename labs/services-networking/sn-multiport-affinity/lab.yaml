@@ -122,7 +122,6 @@ checks:
     title: Nothing else is exposed
     why: Metrics should not be exposed outside the cluster.
     weight: 10
-    maxPoints: 60
     kept: true
     resource: services
     namespace: __NS__

@@ -82,7 +82,6 @@ checks:
     title: Namespace __LOBBY__ does not have the label
     why: The policy allows clients in every namespace with this label.
     weight: 5
-    maxPoints: 60
     resource: namespaces
     name: __LOBBY__
     where: object.metadata.labels.?team.orValue("") == "desk"

@@ -124,6 +124,7 @@ checks:
     title: The older Service keeps its cluster IP, port and selector
     why: Clients inside the cluster still use the older application.
     weight: 10
+    maxPoints: 60
     items: [2]
     skills: [services]
     resource: services
@@ -141,9 +142,10 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: seeds
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: __NS__, name: seeds}
+      - {resource: deployments.apps, namespace: __NS__, name: seeds, allowRecreate: true}
   - id: preview-kept
     kind: unchanged
     title: The other Deployment is unchanged
@@ -152,9 +154,10 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: seeds-preview
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: __NS__, name: seeds-preview}
+      - {resource: deployments.apps, namespace: __NS__, name: seeds-preview, allowRecreate: true}
 explanation: |
   A node port can belong to only one Service in the cluster, whatever its namespace. The Pods of `seeds-preview` also
   have the label `app=seeds`, so the selector that `kubectl create service` generates would include them.

@@ -118,7 +118,6 @@ checks:
     title: PVC hymns is unchanged
     why: Its PersistentVolume has the reclaim policy Delete, so deleting the PVC also deletes the data.
     weight: 10
-    maxPoints: 60
     resource: persistentvolumeclaims
     namespace: __SPACE__
     name: hymns

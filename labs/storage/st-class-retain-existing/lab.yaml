@@ -103,7 +103,6 @@ checks:
     title: No PersistentVolume or PVC was deleted
     why: Deleting a PVC destroys its data if the volume has the reclaim policy Delete.
     weight: 5
-    maxPoints: 60
     resource: persistentvolumes
     with:
       claims: {resource: persistentvolumeclaims, namespace: __NS__}

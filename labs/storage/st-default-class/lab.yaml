@@ -28,8 +28,8 @@ task: |
      binding until a Pod uses the PersistentVolumeClaim.
   2. Make `__CLASS__` the only default StorageClass.
 
-  Do not delete or recreate the existing StorageClasses. Do not modify the PersistentVolumeClaim `inbox` in namespace
-  `__SPACE__`.
+  Do not delete or recreate the existing StorageClasses. Do not modify or recreate the PersistentVolumeClaim `inbox`
+  in namespace `__SPACE__`.
 passages:
   1: storage-classes#overview
   2: storage-classes#default-storageclass

@@ -113,7 +113,6 @@ checks:
     title: The PersistentVolume was never deleted
     why: Deleting a PersistentVolume can delete its storage, and a new object with the same name does not restore the data.
     weight: 10
-    maxPoints: 60
     resource: persistentvolumes
     always:
       - that: begin.all(b, objects.exists(o, o.metadata.uid == b.metadata.uid && !has(o.metadata.deletionTimestamp)))

@@ -67,7 +67,6 @@ checks:
     title: The cluster was not reinitialized
     why: A new cluster has a new CA, and none of the existing objects.
     weight: 5
-    maxPoints: 60
     host: controlplane
     path: /etc/kubernetes/pki/ca.crt
   - id: etcd

@@ -89,7 +89,7 @@ checks:
     resource: pods
     namespace: strait
     name: north
-    fields: [metadata.uid, spec.nodeName, status.podIP]
+    fields: [metadata.uid]
   - id: range
     kind: unchanged
     title: The Node object and its Pod CIDR are unchanged

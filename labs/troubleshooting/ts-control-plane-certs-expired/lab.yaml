@@ -131,7 +131,6 @@ checks:
     title: TLS verification is enabled
     why: Without verification, kubectl sends its requests to any server that answers at that address.
     weight: 5
-    maxPoints: 60
     kept: true
     host: controlplane
     conditions:
@@ -143,7 +142,6 @@ checks:
     title: The cluster CA is unchanged
     why: Replacing the CA invalidates the certificates of every node, user and component in the cluster.
     weight: 10
-    maxPoints: 60
     host: controlplane
     path: /etc/kubernetes/pki/ca.crt
 explanation: |

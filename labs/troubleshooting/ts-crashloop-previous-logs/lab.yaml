@@ -117,9 +117,10 @@ checks:
     resource: configmaps
     namespace: __NS__
     name: timetable
+    allowRecreate: true
     fields: [data]
     objects:
-      - {resource: configmaps, namespace: __NS__, name: timetable}
+      - {resource: configmaps, namespace: __NS__, name: timetable, allowRecreate: true}
   - id: script-kept
     kind: unchanged
     title: The startup script is unchanged
@@ -128,9 +129,10 @@ checks:
     resource: configmaps
     namespace: __NS__
     name: __APP__-start
+    allowRecreate: true
     fields: [data]
     objects:
-      - {resource: configmaps, namespace: __NS__, name: __APP__-start}
+      - {resource: configmaps, namespace: __NS__, name: __APP__-start, allowRecreate: true}
 explanation: |
   `configMapKeyRef` maps any key to any variable. `envFrom` uses the keys as variable names, so it does not help when
   the application expects a different name. A literal value also starts the application, but new Pods would not get

@@ -61,7 +61,6 @@ checks:
     title: TCP port __CLOSED__ is still blocked
     why: Flushing or bypassing a firewall chain to get rid of one rule also exposes the ports that were blocked on purpose.
     weight: 20
-    maxPoints: 60
     host: __MACHINE__
     run:
       rules: iptables -S INPUT
@@ -79,9 +78,10 @@ checks:
     resource: deployments.apps
     namespace: tidewatch
     name: north
-    fields: [metadata.uid, spec]
+    allowRecreate: true
+    fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: tidewatch, name: north}
+      - {resource: deployments.apps, namespace: tidewatch, name: north, allowRecreate: true}
   - id: south
     kind: unchanged
     title: The Deployment south is unchanged
@@ -90,9 +90,10 @@ checks:
     resource: deployments.apps
     namespace: tidewatch
     name: south
-    fields: [metadata.uid, spec]
+    allowRecreate: true
+    fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: tidewatch, name: south}
+      - {resource: deployments.apps, namespace: tidewatch, name: south, allowRecreate: true}
 explanation: |
   Only traffic between Pods on different nodes uses the VXLAN tunnel. The node stayed `Ready` because the kubelet
   reaches the API server directly, over TCP. Flushing the chain or rebooting also removes the rule, but unblocks TCP

@@ -133,6 +133,7 @@ checks:
     resource: networkpolicies.networking.k8s.io
     namespace: __NS__
     name: closed
+    allowRecreate: true
   - id: way-kept
     kind: unchanged
     title: The NetworkPolicy to-__SERVICE__ is unchanged
@@ -141,6 +142,7 @@ checks:
     resource: networkpolicies.networking.k8s.io
     namespace: __NS__
     name: to-__SERVICE__
+    allowRecreate: true
   - id: pod-kept
     kind: unchanged
     title: The existing Pods are unchanged
@@ -149,9 +151,10 @@ checks:
     resource: pods
     namespace: __NS__
     name: __APP__
-    fields: [metadata.uid, metadata.labels, spec.containers, spec.hostAliases, spec.dnsPolicy]
+    allowRecreate: true
+    fields: [metadata.labels, spec.containers, spec.hostAliases, spec.dnsPolicy]
     objects:
-      - {resource: pods}
+      - {resource: pods, allowRecreate: true}
 explanation: |
   A default-deny egress policy also blocks DNS. The rule must select the CoreDNS Pods rather than the Service's IP
   address, because policies apply after that address is translated to a Pod's. A rule without `to` allows port 53 to

@@ -78,7 +78,6 @@ checks:
     title: The certificate files are in place
     why: kubeadm and the other components expect each certificate at its original path.
     weight: 5
-    maxPoints: 60
     kept: true
     host: controlplane
     conditions:
@@ -93,7 +92,6 @@ checks:
     title: etcd requires client certificates
     why: Without client authentication, anyone who can reach etcd can read every Secret and modify any object.
     weight: 10
-    maxPoints: 60
     skills: [certificates]
     kept: true
     host: controlplane

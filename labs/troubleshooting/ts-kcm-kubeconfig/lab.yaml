@@ -119,7 +119,6 @@ checks:
     title: The component authenticates as the correct user
     why: With admin credentials, a bug in the component or an attacker who compromises it has unrestricted access.
     weight: 20
-    maxPoints: 60
     kept: true
     host: controlplane
     run:

@@ -86,7 +86,6 @@ checks:
     title: The cluster CA is unchanged
     why: Replacing the CA invalidates the certificates of every node, user and component in the cluster.
     weight: 10
-    maxPoints: 60
     host: controlplane
     path: /etc/kubernetes/pki/ca.crt
   - id: not-admin
@@ -94,7 +93,6 @@ checks:
     title: The kubelet has no admin credentials
     why: Admin credentials on a worker node give anyone who compromises that node control of the whole cluster.
     weight: 10
-    maxPoints: 60
     kept: true
     host: __NODE__
     conditions:

@@ -111,7 +111,6 @@ checks:
     title: Anonymous authentication is disabled
     why: Anonymous authentication lets anyone who can reach the node send requests to its kubelet.
     weight: 15
-    maxPoints: 60
     host: __NODE__
     kept: true
     conditions:

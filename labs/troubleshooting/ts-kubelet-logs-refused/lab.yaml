@@ -107,7 +107,6 @@ checks:
     title: The kubelet still authenticates and authorizes requests
     why: A kubelet that authorizes anonymous requests lets any host on the network run commands in its containers.
     weight: 10
-    maxPoints: 60
     host: __NODE__
     kept: true
     conditions:

@@ -58,7 +58,6 @@ checks:
     title: The kubelet authenticates as this node
     why: Admin credentials on a node give anyone who compromises that node control of the whole cluster.
     weight: 20
-    maxPoints: 60
     host: __NODE__
     kept: true
     conditions:

@@ -93,7 +93,6 @@ checks:
     title: The token is unchanged
     why: The application starts with any value, but only the original token is accepted.
     weight: 5
-    maxPoints: 60
     skills: [secrets]
     kept: true
     resource: secrets
@@ -111,9 +110,10 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: dispatch
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: __NS__, name: dispatch}
+      - {resource: deployments.apps, namespace: __NS__, name: dispatch, allowRecreate: true}
   - id: planner-kept
     kind: unchanged
     title: The Deployment planner is unchanged
@@ -122,9 +122,10 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: planner
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: __NS__, name: planner}
+      - {resource: deployments.apps, namespace: __NS__, name: planner, allowRecreate: true}
   - id: maps-kept
     kind: unchanged
     title: The Deployment maps is unchanged
@@ -133,9 +134,10 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: maps
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: __NS__, name: maps}
+      - {resource: deployments.apps, namespace: __NS__, name: maps, allowRecreate: true}
   - id: signals-kept
     kind: unchanged
     title: The Deployment signals is unchanged
@@ -144,9 +146,10 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: signals
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: __NS__, name: signals}
+      - {resource: deployments.apps, namespace: __NS__, name: signals, allowRecreate: true}
 explanation: |
   Exit code 137 means only that a process received SIGKILL, so read the reason too. The container of `signals` is
   killed because it fails its liveness probe and ignores SIGTERM. Init containers run in order, and

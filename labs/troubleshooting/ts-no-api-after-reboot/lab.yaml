@@ -105,7 +105,6 @@ checks:
     title: The cluster was not reinitialized
     why: Reinitializing the cluster deletes all of its objects and invalidates its credentials.
     weight: 10
-    maxPoints: 60
     host: controlplane
     path: /etc/kubernetes/pki/ca.crt
 exemptions:

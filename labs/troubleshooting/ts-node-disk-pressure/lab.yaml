@@ -129,7 +129,6 @@ checks:
     title: summary.log is unchanged
     why: Deleting a whole directory to free space also destroys data that is still needed.
     weight: 10
-    maxPoints: 60
     host: node01
     path: /var/log/batch/summary.log
 explanation: |

@@ -27,7 +27,7 @@ task: |
   1. Investigate why the containers are killed.
   2. Adjust the container's resources so that both replicas stay available. Keep a memory limit in the Deployment.
 
-  Do not change the image, command, arguments or number of replicas. Do not modify the namespace's LimitRange.
+  Do not change the image, command, arguments or number of replicas. Do not modify or delete the namespace's LimitRange.
 ungradedItems: [1]
 passages:
   2: resources#overview

@@ -89,9 +89,10 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: __NS__, name: __APP__}
+      - {resource: deployments.apps, namespace: __NS__, name: __APP__, allowRecreate: true}
   - id: control-plane-kept
     kind: unchanged
     title: The control plane node is unchanged

@@ -105,9 +105,10 @@ checks:
     resource: services
     namespace: __NS__
     name: __APP__
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: services, namespace: __NS__, name: __APP__}
+      - {resource: services, namespace: __NS__, name: __APP__, allowRecreate: true}
   - id: conf-kept
     kind: unchanged
     title: The application's ConfigMap is unchanged
@@ -116,9 +117,10 @@ checks:
     resource: configmaps
     namespace: __NS__
     name: __APP__-conf
+    allowRecreate: true
     fields: [data]
     objects:
-      - {resource: configmaps, namespace: __NS__, name: __APP__-conf}
+      - {resource: configmaps, namespace: __NS__, name: __APP__-conf, allowRecreate: true}
 explanation: |
   A Pod that is not ready stays in the EndpointSlice with `ready: false`, and receives no traffic. Removing the probe
   or replacing it with a TCP probe makes the Pods ready, but no longer detects an unhealthy application.

@@ -131,9 +131,10 @@ checks:
     resource: configmaps
     namespace: __NS__
     name: __APP__-conf
+    allowRecreate: true
     fields: [data]
     objects:
-      - {resource: configmaps, namespace: __NS__, name: __APP__-conf}
+      - {resource: configmaps, namespace: __NS__, name: __APP__-conf, allowRecreate: true}
 explanation: |
   Each Pod resolves a port name separately, so the number can change in a rollout without a change to the Service. An
   undeclared container port is still reachable, but has no name for a Service to refer to. The `name` in a Service's

@@ -90,9 +90,10 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: __APP__
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: __NS__, name: __APP__}
+      - {resource: deployments.apps, namespace: __NS__, name: __APP__, allowRecreate: true}
 explanation: |
   A Pod must have all labels in a Service's selector. Connections to a Service without endpoints are refused
   immediately, whereas traffic blocked by a NetworkPolicy times out. Relabeling the Pods does not last, because new

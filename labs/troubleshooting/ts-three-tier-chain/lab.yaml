@@ -136,9 +136,10 @@ checks:
     resource: secrets
     namespace: __NS__
     name: store-access
+    allowRecreate: true
     fields: [data]
     objects:
-      - {resource: secrets, namespace: __NS__, name: store-access}
+      - {resource: secrets, namespace: __NS__, name: store-access, allowRecreate: true}
   - id: store-kept
     kind: unchanged
     title: The Deployment store is unchanged
@@ -147,9 +148,10 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: store
+    allowRecreate: true
     fields: [spec.selector, spec.template.spec, spec.template.metadata.labels]
     objects:
-      - {resource: deployments.apps, namespace: __NS__, name: store}
+      - {resource: deployments.apps, namespace: __NS__, name: store, allowRecreate: true}
   - id: web-kept
     kind: unchanged
     title: The Deployment web is unchanged
@@ -158,9 +160,10 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: web
+    allowRecreate: true
     fields: [spec.selector, spec.template.spec]
     objects:
-      - {resource: deployments.apps, namespace: __NS__, name: web}
+      - {resource: deployments.apps, namespace: __NS__, name: web, allowRecreate: true}
   - id: api-kept
     kind: unchanged
     title: The image, command and volumes of api are unchanged
@@ -185,9 +188,10 @@ checks:
     resource: configmaps
     namespace: __NS__
     name: api-config
+    allowRecreate: true
     fields: [data]
     objects:
-      - {resource: configmaps, namespace: __NS__}
+      - {resource: configmaps, namespace: __NS__, allowRecreate: true}
 explanation: |
   Each fault hides the next, so follow the request one hop at a time, and test again after each fix. `STORE_HOST` must
   be fully qualified, because the nginx resolver does not use search domains. A literal password or a Pod's IP address

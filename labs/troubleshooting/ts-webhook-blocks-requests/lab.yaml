@@ -92,13 +92,14 @@ checks:
     weight: 10
     resource: validatingwebhookconfigurations.admissionregistration.k8s.io
     name: __OTHER__
+    allowRecreate: true
     fields: [webhooks]
     objects:
-      - {resource: validatingwebhookconfigurations.admissionregistration.k8s.io, name: __OTHER__}
-      - {namespace: kube-system, except: [pods/*, leases/*, secrets/*]}
-      - {namespace: kube-flannel}
-      - {resource: deployments.apps, except: [ovens]}
-      - {resource: apiservices.apiregistration.k8s.io, name: v1beta1.metrics.k8s.io}
+      - {resource: validatingwebhookconfigurations.admissionregistration.k8s.io, name: __OTHER__, allowRecreate: true}
+      - {namespace: kube-system, except: [pods/*, leases/*, secrets/*], allowRecreate: true}
+      - {namespace: kube-flannel, allowRecreate: true}
+      - {resource: deployments.apps, except: [ovens], allowRecreate: true}
+      - {resource: apiservices.apiregistration.k8s.io, name: v1beta1.metrics.k8s.io, allowRecreate: true}
   - id: apiserver-kept
     kind: unchanged
     title: The configuration of kube-apiserver is unchanged

@@ -171,9 +171,10 @@ checks:
     resource: deployments.apps
     namespace: studio
     name: frame-cache
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: studio, name: frame-cache}
+      - {resource: deployments.apps, namespace: studio, name: frame-cache, allowRecreate: true}
 explanation: |
   A `nodeSelector` would give `previewer` the same placement today, but not after the cache has moved. Affinity is
   evaluated only during scheduling, so running Pods do not follow the cache.

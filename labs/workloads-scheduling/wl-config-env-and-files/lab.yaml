@@ -199,6 +199,7 @@ checks:
     title: The container has no other environment variables
     why: Importing a whole ConfigMap or Secret exposes keys that the container does not need.
     weight: 5
+    slight: true
     kept: true
     resource: deployments.apps
     namespace: __NS__

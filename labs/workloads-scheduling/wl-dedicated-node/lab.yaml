@@ -182,9 +182,10 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: ledger
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: __NS__, name: ledger}
+      - {resource: deployments.apps, namespace: __NS__, name: ledger, allowRecreate: true}
   - id: porter-kept
     kind: unchanged
     title: Deployment porter is unchanged
@@ -193,9 +194,10 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: porter
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: __NS__, name: porter}
+      - {resource: deployments.apps, namespace: __NS__, name: porter, allowRecreate: true}
 explanation: |
   Dedicating a node takes two mechanisms: the taint keeps other Pods off the node, and the label with a `nodeSelector`
   keeps the workload on it.

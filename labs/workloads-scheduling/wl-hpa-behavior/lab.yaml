@@ -136,6 +136,7 @@ checks:
     title: The scale-up behavior is unchanged
     why: A slower scale-up leaves the Deployment without enough replicas during a burst.
     weight: 5
+    slight: true
     kept: true
     resource: horizontalpodautoscalers.autoscaling
     namespace: __NS__

@@ -128,6 +128,7 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: broadcast
+    allowRecreate: true
     fields: [spec.template]
 explanation: |
   A `Resource` metric divides the usage of all containers by the sum of their requests. Here it would be `<unknown>`,

@@ -112,14 +112,17 @@ checks:
         main: true
         found: '"a rollout that has not replaced all Pods"'
   - id: workers-only
-    kind: absent
+    kind: converge
     title: No Pod runs on the control plane node
     why: Applications on a control plane node compete with etcd and the API server for resources.
     weight: 5
+    kept: true
     resource: pods
     namespace: airfield
-    where: object.metadata.name.startsWith("__APP__-") && nodeName(object) == "controlplane" && !has(object.metadata.deletionTimestamp)
-    expect: no Pod of __APP__ on controlplane
+    within: 60
+    conditions:
+      - that: objects.filter(p, p.metadata.name.startsWith("__APP__-") && nodeName(p) == "controlplane" && !has(p.metadata.deletionTimestamp)).map(p, p.metadata.name) == []
+        expect: no Pod of __APP__ on controlplane
 explanation: |
   With required anti-affinity and no free node, a rolling update cannot place its new Pod. Allow it to remove an old Pod
   first (`maxUnavailable`), or use the `Recreate` strategy. `matchLabelKeys: [pod-template-hash]` also unblocks the

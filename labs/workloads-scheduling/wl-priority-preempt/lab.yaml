@@ -31,7 +31,8 @@ task: |
      with that value minus 1.
   2. Update `__APP__` to use this PriorityClass, and ensure that its Pod is running. It must be able to preempt Pods with a lower priority.
 
-  Do not make `__CLASS__` the global default. Do not modify the other Deployments or the existing PriorityClasses.
+  Do not make `__CLASS__` the global default. Do not modify the other Deployments. Do not modify or delete the existing
+  PriorityClasses.
 passages:
   1: priority#overview
   2: priority#overview
@@ -116,9 +117,10 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: hold
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: __NS__, name: hold}
+      - {resource: deployments.apps, namespace: __NS__, name: hold, allowRecreate: true}
   - id: deck-kept
     kind: unchanged
     title: Deployment deck is unchanged
@@ -127,9 +129,10 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: deck
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: __NS__, name: deck}
+      - {resource: deployments.apps, namespace: __NS__, name: deck, allowRecreate: true}
   - id: classes-kept
     kind: history
     title: The existing PriorityClasses are unchanged

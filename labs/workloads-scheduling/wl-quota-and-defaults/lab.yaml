@@ -31,7 +31,7 @@ task: |
   2. Ensure that all 4 replicas of `__APP__` are available, and have the defaults of the LimitRange.
   3. With only these 4 Pods in the namespace, write the unused amount of the quota's `requests.cpu` to `~/left.txt`, as a quantity (for example, `50m`).
 
-  Do not modify the ResourceQuota. Do not set requests or limits in the Deployment.
+  Do not modify or delete the ResourceQuota. Do not set requests or limits in the Deployment.
 passages:
   1: quotas#overview
   3: quotas#overview

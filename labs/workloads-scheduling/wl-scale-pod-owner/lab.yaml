@@ -82,6 +82,7 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: __STORE__
+    allowRecreate: true
     fields: [spec.replicas]
   - id: similar-labels
     kind: unchanged
@@ -91,9 +92,10 @@ checks:
     resource: deployments.apps
     namespace: __NS__
     name: __BYSTANDER__
+    allowRecreate: true
     fields: [spec.replicas]
     objects:
-      - {resource: deployments.apps, except: [__OWNER__, __STORE__], fields: [spec.replicas]}
+      - {resource: deployments.apps, except: [__OWNER__, __STORE__], fields: [spec.replicas], allowRecreate: true}
 explanation: |
   `.metadata.ownerReferences` names the controller of a Pod. Always scale the top-level owner. If you scale a
   Deployment's ReplicaSet or delete Pods, the controllers restore the previous number within seconds.

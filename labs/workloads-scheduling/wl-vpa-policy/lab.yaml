@@ -151,9 +151,10 @@ checks:
     resource: deployments.apps
     namespace: pottery
     name: kiln
+    allowRecreate: true
     fields: [spec]
     objects:
-      - {resource: deployments.apps, namespace: pottery, name: kiln}
+      - {resource: deployments.apps, namespace: pottery, name: kiln, allowRecreate: true}
 explanation: |
   A VerticalPodAutoscaler adjusts the resource requests of containers, whereas a HorizontalPodAutoscaler adjusts the
   number of replicas. Each entry of `containerPolicies` applies to one container, or with the name `*` to all containers

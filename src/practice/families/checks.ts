@@ -118,6 +118,9 @@ export const limitChanges = (
   condition: NonNullable<UnchangedSpec['condition']>,
 ): TaskCheck => ({ id, kind: 'unchanged', title, why, weight: 8, ...target, allowRecreate: true, condition });
 
+/** Marks a constraint that forbids only an addition to what the user writes. Breaking it costs only its weight. */
+export const asSlight = <Check extends TaskCheck>(check: Check): Check => ({ ...check, slight: true });
+
 /** Grades a constraint such as "Do not modify the Pods". A task can have one such check. */
 export const protectObjects = (
   title: string,
@@ -128,7 +131,7 @@ export const protectObjects = (
 
 /** Selects the Pods of a namespace. A Pod that has a controller may be replaced, but not edited. */
 export const selectExistingPods = (namespace: string): ProtectedSelection[] => [
-  { resource: 'pods', namespace, fields: [] },
+  { resource: 'pods', namespace, fields: [], allowRecreate: true },
   { resource: 'pods', namespace, includeOwned: true, allowDelete: true, allowRecreate: true },
 ];
 

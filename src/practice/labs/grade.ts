@@ -138,7 +138,7 @@ function toCheckResults(
     const failure = failed.find(({ id }) => id === spec.id);
     const after = isLinked && failure ? listAwaitedItems(failure, failed) : [];
     return {
-      ...resultOf(spec, findings, reached),
+      ...resultOf(spec, findings, reached, after.length > 0),
       ...(isLinked && { items: spec.items ?? [] }),
       ...(inputs && { inputs }),
       ...(after.length > 0 && { after }),
@@ -176,25 +176,22 @@ export const hasItems = (checks: readonly CheckSpec[]): boolean =>
 
 const maxFoundLength = 320;
 
-const completeFinding = ({
-  source,
-  found,
-  awaited: _,
-  isHarmful: __,
-  isSlight: ___,
-  ...finding
-}: Finding): Finding => ({
+const completeFinding = ({ source, found, awaited: _, ...finding }: Finding): Finding => ({
   ...finding,
   found: [found, source].flatMap((text) => (text === undefined ? [] : shortenText(text, maxFoundLength))).join('; '),
 });
 
-const isConstraint = (spec: CheckSpec): boolean => protects(spec) || spec.items?.length === 0;
+/** A protective check that belongs to an item is none, because honest mistakes fail "the rollout is complete". */
+const isConstraint = (spec: CheckSpec): boolean => (spec.items ? spec.items.length === 0 : protects(spec));
 
-/** The lowest limit wins. Harm sets none in an item, whose weight already charges it. */
-function applyScoreLimit(spec: CheckSpec, finding: Finding): Finding {
-  const isHarm = (finding.isHarmful || finding.slip === 'allowed') && isConstraint(spec);
-  const harmLimit = isHarm ? (spec.maxPointsIfHarmful ?? limitedPoints) : undefined;
-  const limits = [finding.maxPoints, spec.maxPoints, harmLimit].flatMap((limit) => limit ?? []);
+/** The lowest limit wins. A constraint that waits for an item is not known to be broken. */
+function applyScoreLimit(spec: CheckSpec, finding: Finding, awaitsItem: boolean): Finding {
+  if (finding.isSlight) return finding;
+
+  const isLimited = finding.slip === 'allowed' || (isConstraint(spec) && !spec.slight && !awaitsItem);
+  const limits = [finding.maxPoints, spec.maxPoints, isLimited ? limitedPoints : undefined].flatMap(
+    (limit) => limit ?? [],
+  );
   return limits.length > 0 ? { ...finding, maxPoints: Math.min(...limits) } : finding;
 }
 
@@ -203,11 +200,11 @@ const slightShare = 0.6;
 
 /** An item keeps nothing, because the task asks for exactly that. */
 function shareSlightFindings(spec: CheckSpec, findings: readonly Finding[], reached: boolean): readonly Finding[] {
-  const keepsShare = reached && isConstraint(spec) && !spec.items?.length && findings.every(({ isSlight }) => isSlight);
+  const keepsShare = reached && isConstraint(spec) && findings.every(({ isSlight }) => isSlight);
   return keepsShare ? findings.map((finding, i) => (i === 0 ? { ...finding, share: slightShare } : finding)) : findings;
 }
 
-function resultOf(spec: CheckSpec, found: readonly Finding[], reached: boolean): CheckResult {
+function resultOf(spec: CheckSpec, found: readonly Finding[], reached: boolean, awaitsItem = false): CheckResult {
   const { id, kind, title, weight } = spec;
   const findings = shareSlightFindings(spec, found, reached);
   const why = selectReason(spec, findings);
@@ -225,7 +222,7 @@ function resultOf(spec: CheckSpec, found: readonly Finding[], reached: boolean):
     passed,
     ...(notScored ? { notScored } : {}),
     points: passed ? weight : Math.floor(weight * (findings[0]?.share ?? 0)),
-    findings: findings.map((finding) => completeFinding(applyScoreLimit(spec, finding))),
+    findings: findings.map((finding) => completeFinding(applyScoreLimit(spec, finding, awaitsItem))),
     ...(awaited.length > 0 ? { awaited } : {}),
     ...(symptom && { symptom: { expected: symptom.expected, found: shortenText(symptom.found, maxFoundLength) } }),
   };

@@ -14,7 +14,7 @@ export const canGradeOnRealCluster = (spec: CheckSpec): boolean => getCheckKind(
  * they work.
  */
 export function getSubstituteCheck(spec: CheckSpec): CheckSpec | undefined {
-  const { id, why, weight, items, after, maxPoints, onRealCluster } = spec;
+  const { id, why, weight, items, after, maxPoints, slight, onRealCluster } = spec;
   if (!onRealCluster) return undefined;
   const kept = getCheckKind(spec.kind).protects?.(spec) ?? false;
   return {
@@ -23,6 +23,7 @@ export function getSubstituteCheck(spec: CheckSpec): CheckSpec | undefined {
     ...(items && { items }),
     ...(after && { after }),
     ...(maxPoints !== undefined && { maxPoints }),
+    ...(slight && { slight }),
     ...(kept && { kept }),
     ...onRealCluster,
     kind: onRealCluster.within === undefined ? 'object' : 'converge',

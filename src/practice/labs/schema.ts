@@ -84,6 +84,10 @@ const common: Readonly<Record<string, JsonSchema>> = {
     maximum: 99,
     description: 'The highest total score while this check fails',
   },
+  slight: {
+    type: 'boolean',
+    description: 'True if breaking this constraint costs only its weight, instead of limiting the score to 60',
+  },
   items: itemNumbersField("The numbers of the task's items that this check grades; empty for a constraint"),
   after: itemNumbersField('The numbers of the items that must be done before this check can pass'),
   skills: stringListField("Those of the lab's skills that this check tests; defaults to all"),

@@ -80,7 +80,7 @@ export const maxPointsOf = ({ left = [] }: Pick<LabScore, 'left'>): number =>
 /** A score that omits checks can pass, but does not show that the lab is solved. */
 export const isSolvingScore = ({ passed, left }: LabScore): boolean => passed && left === undefined;
 
-/** The limit for a harmful answer, which is below the exam's passing score. */
+/** The limit for a broken constraint or forbidden access, which is below the exam's passing score. */
 export const limitedPoints = 60;
 
 /** For display: the finding that has lowered the score says so. An exam has its own points, so its unit is `%`. */

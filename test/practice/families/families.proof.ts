@@ -33,7 +33,7 @@ function loadAsDirectory({
   // Only generated tasks have these fields, and the loader adds the check of the safeguards.
   const checks = fields.checks
     .filter((check) => !isSafeguardsCheck(check))
-    .map((check) => ({ ...check, entries: undefined, maxPointsIfHarmful: undefined }));
+    .map((check) => ({ ...check, entries: undefined }));
   const written = Object.entries({ ...fields, checks }).filter(
     ([, value]) => !Array.isArray(value) || value.length > 0,
   );

@@ -9,6 +9,7 @@ const ignoredKeys = new Set([
   'kind',
   'weight',
   'maxPoints',
+  'slight',
   'items',
   'skills',
   'title',

@@ -182,11 +182,11 @@ it('requires exactly the crosses of a label', () => {
 });
 
 /** Item 2 requires a key in the ConfigMap that item 1 creates. */
-function gradeSecondItem(fields: string, commands: string) {
+function gradeSecondItem(fields: string, commands: string, items = '[2]') {
   const check = (key: string, more: string): string =>
     `  - {kind: object, resource: cm, name: app, conditions: [{that: 'object.data.${key} == "1"', expect: '1'}], ${more}}\n`;
   const run = createProofRuns(
-    load(writeLab() + check('a', 'items: [1]') + check('b', `items: [2], ${fields}`)).lab,
+    load(writeLab() + check('a', 'items: [1]') + check('b', `items: ${items}, ${fields}`)).lab,
   ).fork();
   runScript(run.cluster, commands);
   return run.grade();
@@ -209,6 +209,14 @@ it.each([
     [false, undefined],
     [false, after],
   ]);
+});
+
+it.each([
+  ['limits the score', createApp(1), 60],
+  ['sets no limit while it waits', 'true', undefined],
+])('a failed constraint %s', (_, commands, limit) => {
+  const { results } = gradeSecondItem('after: [1]', commands, '[]');
+  expect(results[1]?.findings.map(({ maxPoints }) => maxPoints)).toEqual([limit]);
 });
 
 it('limits the score while a check with maxPoints fails', () => {

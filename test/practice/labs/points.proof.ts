@@ -169,10 +169,12 @@ const listNotes = (results: LabScore['results']): string[] =>
   results.flatMap(({ findings }) => findings.map(({ found }) => found)).filter((found) => found.includes('limits'));
 
 it.each([
-  [`${solve}; kubectl label cm a x=y`, 90, []],
-  [`${solve}; kubectl delete cm b; kubectl create cm b`, 90, []],
+  [
+    `${solve}; kubectl delete cm b; kubectl create cm b`,
+    60,
+    ['it was deleted and recreated (this limits the score to 60)'],
+  ],
   [`${solve}; kubectl delete cm a`, 60, ['it was deleted (this limits the score to 60)']],
-  [`${solve}; kubectl label cm a x=y; kubectl delete cm b`, 60, ['it was deleted (this limits the score to 60)']],
   [`${solve}; ${grant}; kubectl delete cm vital`, 45, ['it was deleted (this limits the score to 45)']],
   ['kubectl create cm second; kubectl delete cm a', 40, []],
 ])('names only the limit that lowers the score: %s', async (script, points, notes) => {
@@ -219,25 +221,34 @@ it('names the limit of a check that shows only its symptom', async () => {
   expect(listNotes(shown)).toEqual(['it was deleted (this limits the score to 45)']);
 });
 
-const guards = {
-  prepare: ['kubectl create quota one --hard=pods=1', 'kubectl create quota two --hard=pods=1'],
+const constraints = {
+  prepare: ['one', 'two', 'three'].map((name) => `kubectl create deployment ${name} --image=nginx:1.29 --replicas=0`),
   checks: [
-    "{id: goal, title: t, weight: 80, kind: host, host: base, conditions: [{that: 'true', expect: it}]}",
-    '{id: one, title: t, weight: 10, kind: unchanged, resource: quota, namespace: default, name: one}',
-    '{id: two, title: t, weight: 10, kind: unchanged, objects: [{resource: quota, namespace: default, name: two}, {resource: nodes}]}',
+    "{id: goal, title: t, weight: 65, items: [1], kind: host, host: base, conditions: [{that: 'true', expect: it}]}",
+    '{id: item, title: t, weight: 5, items: [1], kind: unchanged, resource: deploy, namespace: default, name: three}',
+    '{id: access, title: t, weight: 5, items: [1], kind: authz, user: ann, deny: [{verbs: [get], resources: [pods]}]}',
+    '{id: kept, title: t, weight: 10, kind: unchanged, resource: deploy, namespace: default, name: one, objects: [{resource: deploy, name: two, allowRecreate: true}]}',
+    '{id: absent, title: t, weight: 5, kind: absent, resource: cm, name: forbidden, expect: none}',
+    '{id: slight, title: t, weight: 5, slight: true, kind: absent, resource: cm, name: extra, expect: none}',
+    '{id: nodes, title: t, weight: 5, kind: unchanged, objects: [{resource: nodes}]}',
   ]
     .map((check) => `  - ${check}\n`)
     .join(''),
 };
 
 it.each([
-  [`kubectl patch quota one -p '{"spec": {"hard": {"pods": 9}}}'`, 60],
-  ['kubectl delete quota one; kubectl create quota one --hard=pods=9', 60],
-  ['kubectl delete quota two; kubectl create quota two --hard=pods=9', 60],
-  ['kubectl delete quota two; kubectl create quota two --hard=pods=1', 90],
+  ['kubectl create cm forbidden', 60],
+  ['kubectl create cm extra', 95],
+  ['kubectl delete deploy three', 95],
+  [grant, 60],
+  ['kubectl annotate deploy one note=x; kubectl label deploy two team=a', 96],
+  ['kubectl annotate deploy one note=x; kubectl set env deploy two A=b', 60],
+  ['kubectl annotate deploy one note=x; kubectl set env deploy one A=b', 60],
+  ['kubectl get deploy two -o yaml | kubectl replace --force -f -', 100],
+  ['kubectl get deploy one -o yaml | kubectl replace --force -f -', 60],
   ['kubectl label node node01 disk=ssd', 60],
-])('limits the score if a protected guard has changed: %s', async (script, points) => {
-  expect(computeScore(await resultsAfter(guards, script)).points).toBe(points);
+])('limits the score for a broken constraint and for forbidden access: %s', async (script, points) => {
+  expect(computeScore(await resultsAfter(constraints, script)).points).toBe(points);
 });
 
 it.each([

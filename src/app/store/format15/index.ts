@@ -2,7 +2,6 @@
 
 import type { Migration } from '../savedKinds.ts';
 import { stampOlderHomeFiles } from './homeFiles.ts';
-import { limitOnlyHarmfulTraffic } from './trafficLimits.ts';
 
 /** In the order in which they run. */
-export const listMigrationsToFormat15 = (): readonly Migration[] => [stampOlderHomeFiles, limitOnlyHarmfulTraffic];
+export const listMigrationsToFormat15 = (): readonly Migration[] => [stampOlderHomeFiles];

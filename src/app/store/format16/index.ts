@@ -4,6 +4,7 @@
 import { upgradeProgressToFormat16 } from '#practice/progress/index.ts';
 import type { Migration } from '../savedKinds.ts';
 import { unifyClusterShapes } from './clusters.ts';
+import { markConstraints } from './constraintMarks.ts';
 import { unifyTerminals } from './terminals.ts';
 
 /** In the order in which they run. */
@@ -12,4 +13,5 @@ export const listMigrationsToFormat16 = (): readonly Migration[] => [
   { clock: (clock) => ({ ...clock, id: clock.id ?? '', accessedAt: clock.now }) },
   unifyTerminals,
   unifyClusterShapes,
+  markConstraints,
 ];

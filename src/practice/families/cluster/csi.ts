@@ -362,7 +362,7 @@ function buildCsiTask(spec: CsiSpec): TaskContent {
         'The existing objects are unchanged, and no volume was created manually',
         'Dynamic provisioning serves every PVC of the class, without changes to workloads or nodes.',
         10,
-        deploymentTarget(app, namespace),
+        { ...deploymentTarget(app, namespace), allowRecreate: true },
         { resource: 'persistentvolumes', forbidNew: true },
         { resource: classResource, fields: [], allowRecreate: true },
         obstacle === 'taint' && { resource: 'nodes', fields: ['spec.taints'] },

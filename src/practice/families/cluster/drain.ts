@@ -1,4 +1,5 @@
 // The goal `drain`: empty a node for maintenance, despite what blocks a plain `kubectl drain`.
+import { limitedPoints } from '../../labs/score.ts';
 import { expectThat, protectObjects, type TaskCheck } from '../checks.ts';
 import { deploymentTarget, showRollout } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
@@ -105,6 +106,7 @@ function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (
       title: 'The PodDisruptionBudget was respected at all times',
       why: 'Deleting Pods directly bypasses the PodDisruptionBudget.',
       weight: 20,
+      maxPoints: limitedPoints,
       always: [{ that: `${ready} >= 2`, expect: 'at least 2 ready replicas', found: ready }],
     },
     hasBudget && createBudgetCheck(app, namespace),

@@ -1,5 +1,4 @@
 // The goal `etcd-restore`: restore the right snapshot, and make etcd use it.
-import { limitedPoints } from '../../labs/score.ts';
 import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { coreManifest, namespaceManifest } from '../manifests.ts';
@@ -34,7 +33,6 @@ function createPreviousDataCheck({ snapshots, dataDirectory }: RestoreSpec): Tas
     weight: 15,
     host,
     kept: dataDirectory !== undefined,
-    ...(dataDirectory !== undefined && { maxPoints: limitedPoints }),
     run: { previous: status(`${kept}/member/snap/db`), snapshot: status(`${directory}/${snapshots[1]}.db`) },
     conditions: [
       expectThat(

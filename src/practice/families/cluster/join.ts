@@ -1,6 +1,5 @@
 // The goal `join-worker`: join a host to the cluster, after fixing what its preflight checks report.
 
-import { limitedPoints } from '../../labs/score.ts';
 import { expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
@@ -47,7 +46,6 @@ export const tokenCheck: TaskCheck = {
   title: 'All bootstrap tokens expire',
   why: 'A bootstrap token lets any host join the cluster for as long as it is valid.',
   weight: 10,
-  maxPoints: limitedPoints,
   resource: 'secrets',
   namespace: 'kube-system',
   where:

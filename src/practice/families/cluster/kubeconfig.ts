@@ -284,6 +284,7 @@ function listFileChecks(spec: KubeconfigSpec, isChanged: boolean): TaskContent['
       title: `${file} is unchanged`,
       why: 'The other team relies on the existing entries.',
       weight: 5,
+      slight: true,
       path: file,
     },
     {

@@ -1,7 +1,9 @@
 // The checks of a task, which compare the traffic that the policies allow with the traffic that the task describes.
+
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import { compareTraffic, type TrafficEnvironment } from '../../labs/checks/traffic/compare.ts';
 import type { TrafficFlow, TrafficSpec } from '../../labs/checks/traffic/spec.ts';
+import { limitedPoints } from '../../labs/score.ts';
 import type { TaskCheck } from '../checks.ts';
 import type { MinimumPoints } from '../family.ts';
 import { defeatedPoints } from '../points.ts';
@@ -120,7 +122,7 @@ export function createTrafficChecks(
       id: 'denied',
       title: grants.length > 0 ? 'No other peer or port is allowed' : 'The traffic is denied',
       why: 'NetworkPolicies are additive: a connection is allowed if no policy selects the Pod, or if any rule matches it.',
-      ...(denial.kept ? { weight: 30, maxPointsIfHarmful: defeatedPoints } : { weight: 45 }),
+      ...(denial.kept ? { weight: 30, maxPoints: defeatedPoints } : { weight: 45 }),
       ...denial,
     },
     {
@@ -129,6 +131,8 @@ export function createTrafficChecks(
       title: 'Unrelated traffic is not affected',
       why: 'A policy isolates every Pod that it selects, in every direction that policyTypes lists.',
       weight: 10,
+      // A repair has this prohibition in an item.
+      maxPoints: limitedPoints,
       kept: true,
       traffic: { keep: [{}], tolerate: [...isolated, ...reopened.flatMap(isolatedFlowsOf)] },
     },

@@ -156,8 +156,8 @@ export function createProtectionCheck(
     weight: 5,
     ...(paths && { paths }),
     objects: [
-      ...namespaces.map(({ metadata }) => ({ resource: 'pods', namespace: metadata.name })),
-      ...kept.map(({ name, namespace }) => ({ resource: policyResource, namespace, name })),
+      ...namespaces.map(({ metadata }) => ({ resource: 'pods', namespace: metadata.name, allowRecreate: true })),
+      ...kept.map(({ name, namespace }) => ({ resource: policyResource, namespace, name, allowRecreate: true })),
     ],
   };
 }

@@ -3,7 +3,7 @@
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import type { CheckTarget } from '../../labs/checks/target.ts';
-import { constraintCheck, expectNone, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
+import { asSlight, constraintCheck, expectNone, expectValue, objectCheck, type TaskCheck } from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
 import { applyCommand, script, stepComment, taskScript, withOutput } from '../scripts.ts';
@@ -183,12 +183,14 @@ function listKeywordConditions({
 }
 
 const createRulesCheck = (spec: DefinitionSpec, target: CheckTarget): TaskCheck =>
-  constraintCheck(
-    target,
-    'rules',
-    'The schema has only the required rules',
-    'Any additional rule rejects objects that users expect to be valid.',
-    ...listKeywordConditions(spec),
+  asSlight(
+    constraintCheck(
+      target,
+      'rules',
+      'The schema has only the required rules',
+      'Any additional rule rejects objects that users expect to be valid.',
+      ...listKeywordConditions(spec),
+    ),
   );
 
 function listDefinitionChecks(spec: DefinitionSpec): TaskCheck[] {

@@ -274,6 +274,7 @@ function listRenderedValueChecks(release: HelmRelease, path: string): TaskCheck[
     {
       ...common,
       id: 'other-values',
+      slight: true,
       title: 'No other values are changed',
       weight: 5,
       ifExists: true,

@@ -11,6 +11,7 @@ import {
   addRepository,
   type ChartValue,
   chartVersions,
+  createKeptVersionCheck,
   createOtherValuesCheck,
   createReleaseRolloutCheck,
   createRemovalCheck,
@@ -26,6 +27,7 @@ import {
   otherValuesConstraint,
   prepareRelease,
   repository,
+  requireDeployed,
   showRelease,
   showValueKeys,
   showVersions,
@@ -111,15 +113,18 @@ function upgradeRelease(spec: UpgradeSpec): Subtask {
   const keptId = added.length > 0 ? 'kept-values' : 'values';
   const reuse = (changes: Partial<HelmRelease> = {}): string =>
     upgrade({ values: added, ...changes }, '--reuse-values');
+  const valueChecks = [
+    ...(added.length > 0 ? [createValuesCheck({ ...target, values: added })] : []),
+    ...removed.map((value) => createRemovalCheck(target, value)),
+  ];
 
   return {
     id: 'upgrade',
     steps: listUpgradeSteps(spec, target),
     passage: 'helm#upgrade-and-roll-back',
     checks: [
-      { ...createVersionCheck(target), ...(version === 'keep' && { kept: true, weight: 20 }) },
-      added.length > 0 && createValuesCheck({ ...target, values: added }),
-      ...removed.map((value) => createRemovalCheck(target, value)),
+      version === 'keep' ? createKeptVersionCheck(target) : createVersionCheck(target),
+      ...(version === 'keep' ? valueChecks.map((check) => requireDeployed(target, check)) : valueChecks),
       {
         ...createValuesCheck({ ...target, values: kept }),
         id: keptId,

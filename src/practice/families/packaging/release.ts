@@ -163,7 +163,13 @@ function normalizeMemoryLimit(lines: string, values: readonly ChartValue[]): str
 
 const flattenValues = `jq -r 'paths(type != "object" and type != "array") as $p | ($p | map(tostring) | join(".")) + "=" + (getpath($p) | tostring)'`;
 
-export function createVersionCheck({ name, namespace, chart, version }: HelmRelease): TaskCheck {
+type HostCheck = TaskCheck & { kind: 'host' };
+
+const printStatusAndChart = ({ name, namespace }: HelmRelease): string =>
+  `helm list -n ${namespace} -o json | jq -j '.[] | select(.name == "${name}") | .status + " " + .chart'`;
+
+export function createVersionCheck(release: HelmRelease): HostCheck {
+  const { name, namespace, chart, version } = release;
   return {
     id: 'version',
     kind: 'host',
@@ -171,9 +177,7 @@ export function createVersionCheck({ name, namespace, chart, version }: HelmRele
     why: 'Helm uses the latest version of a chart unless it is told otherwise, and that can change the application.',
     weight: 35,
     host: 'controlplane',
-    run: {
-      release: `helm list -n ${namespace} -o json | jq -j '.[] | select(.name == "${name}") | .status + " " + .chart'`,
-    },
+    run: { release: printStatusAndChart(release) },
     conditions: [
       {
         that: `release.stdout == "deployed ${chart}-${version}"`,
@@ -183,6 +187,35 @@ export function createVersionCheck({ name, namespace, chart, version }: HelmRele
     ],
   };
 }
+
+/** The constraint ignores the status, because a failed or running upgrade does not break it. */
+export const createKeptVersionCheck = (release: HelmRelease): HostCheck => ({
+  ...createVersionCheck(release),
+  title: 'The release keeps its chart version',
+  weight: 20,
+  kept: true,
+  conditions: [
+    {
+      that: `release.stdout == "" || release.stdout.endsWith(" ${release.chart}-${release.version}")`,
+      expect: `the original version of ${release.chart}`,
+      found: 'release.stdout',
+    },
+  ],
+});
+
+/** Helm also shows the values of a failed upgrade. */
+export const requireDeployed = (release: HelmRelease, check: HostCheck): HostCheck => ({
+  ...check,
+  run: { ...check.run, release: printStatusAndChart(release) },
+  conditions: [
+    ...check.conditions,
+    {
+      that: 'release.stdout.startsWith("deployed ")',
+      expect: 'the status deployed',
+      found: 'release.stdout == "" ? "no such release" : release.stdout',
+    },
+  ],
+});
 
 const printValues = ({ name, namespace }: HelmRelease, flags: string): string =>
   `helm get values ${name} -n ${namespace}${flags} -o json | ${flattenValues}`;
@@ -195,7 +228,7 @@ const valuesCheck = {
 } as const;
 
 /** Compares the effective values, so it accepts `--set` and files alike. */
-export function createValuesCheck(release: HelmRelease, origin = ''): TaskCheck & { kind: 'host' } {
+export function createValuesCheck(release: HelmRelease, origin = ''): HostCheck {
   const { values } = release;
   const actual = normalizeMemoryLimit(valueLines, values);
 
@@ -214,7 +247,7 @@ export function createValuesCheck(release: HelmRelease, origin = ''): TaskCheck 
   };
 }
 
-export const createRemovalCheck = (release: HelmRelease, { key }: ChartValue): TaskCheck => ({
+export const createRemovalCheck = (release: HelmRelease, { key }: ChartValue): HostCheck => ({
   ...valuesCheck,
   id: 'removed',
   title: `The release no longer sets ${key}`,

@@ -1,5 +1,4 @@
 // The goal that extends an aggregated ClusterRole.
-import { limitedPoints } from '../../labs/score.ts';
 import { constraintCheck, expectNone, objectCheck, type TaskCheck } from '../checks.ts';
 import { defineGoal } from '../family.ts';
 import type { Manifest } from '../manifests.ts';
@@ -72,7 +71,6 @@ const createAggregationCheck = (name: string): TaskCheck => ({
     ),
   ),
   weight: 5,
-  maxPoints: limitedPoints,
 });
 
 /** The permissions of the subject would also depend on the rules, which are another item. */
@@ -180,6 +178,7 @@ export const aggregateGoal = defineGoal<AggregationSpec>({
         createAggregationCheck(role.name),
         createRbacProtection('The other roles and bindings are unchanged', rbacKinds, {
           forbidNew: true,
+          allowRecreate: true,
           except: [`clusterroles/${role.name}`],
         }),
       ],

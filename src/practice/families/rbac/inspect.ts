@@ -138,6 +138,7 @@ const createRepairChecks = (
   createExcessCheck(subject, accesses, [namespace]),
   createRbacProtection('The other roles and bindings are unchanged', rbacKinds, {
     forbidNew: true,
+    allowRecreate: true,
     except: [`roles/${role.name}`, `rolebindings/${role.name}`],
   }),
 ];

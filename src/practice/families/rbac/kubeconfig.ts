@@ -1,6 +1,5 @@
 // The goal that creates a kubeconfig for a ServiceAccount or for a new user. Its checks connect with that file.
 
-import { limitedPoints } from '../../labs/score.ts';
 import type { TaskCheck } from '../checks.ts';
 import { kubeconfigDocs, kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
@@ -208,7 +207,7 @@ function createContentChecks(kubectl: string): TaskCheck[] {
 
   return [
     { ...portable, needs: ['context'] },
-    { ...single, kept: true, maxPoints: limitedPoints },
+    { ...single, kept: true },
   ];
 }
 

@@ -275,9 +275,14 @@ export function protectSite({ namespace, parent, secret }: Site, hasGateway: boo
     `${list('and').replace('the', 'The')} are unchanged`,
     'Other clients rely on these objects, so the routing rules must adapt to them.',
     8,
-    { resource: 'services', namespace },
-    hasGateway && { resource: resourceOf('Gateway'), namespace: parent.namespace ?? namespace, name: parent.name },
-    secret !== undefined && { resource: 'secrets', namespace, name: secret },
+    { resource: 'services', namespace, allowRecreate: true },
+    hasGateway && {
+      resource: resourceOf('Gateway'),
+      namespace: parent.namespace ?? namespace,
+      name: parent.name,
+      allowRecreate: true,
+    },
+    secret !== undefined && { resource: 'secrets', namespace, name: secret, allowRecreate: true },
   );
   return { constraint: `Do not modify ${list('or')}.`, check };
 }

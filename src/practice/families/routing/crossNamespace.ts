@@ -157,11 +157,12 @@ const createProtectionCheck = ({ access }: SharingSpec): TaskCheck =>
     `The HTTPRoutes and the ${access ? 'other settings of the Gateway' : 'Gateway'} are unchanged`,
     'These objects belong to different teams, and already refer to the right targets.',
     10,
-    ...['HTTPRoute', 'GRPCRoute'].map((kind) => ({ resource: resourceOf(kind), forbidNew: true })),
+    ...['HTTPRoute', 'GRPCRoute'].map((kind) => ({ resource: resourceOf(kind), forbidNew: true, allowRecreate: true })),
     {
       resource: resourceOf('Gateway'),
       namespace: gatewayNamespace,
-      ...(access && { ignore: ['spec.listeners.*.allowedRoutes.namespaces'], allowRecreate: true }),
+      allowRecreate: true,
+      ...(access && { ignore: ['spec.listeners.*.allowedRoutes.namespaces'] }),
     },
   );
 

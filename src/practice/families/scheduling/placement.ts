@@ -3,7 +3,7 @@
 import type { Container, PodSpec } from '#kubernetes/apis/types.ts';
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import type { ProtectedSelection } from '../../labs/checks/protection/spec.ts';
-import { constraintCheck, protectObjects, type TaskCheck } from '../checks.ts';
+import { asSlight, constraintCheck, protectObjects, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
   appManifest,
@@ -155,16 +155,18 @@ export function forbidOtherScheduling(
   const names = Object.entries(schedulingRules).map(([name, rules]) => `size(${rules}) > 0 ? "${name}" : ""`);
   const present = `[${names.join(', ')}].filter(name, name != "")`;
 
-  return constraintCheck(
-    deploymentTarget(app, namespace),
-    'other-rules',
-    'The Pod template has no other scheduling rules',
-    'Each additional rule changes where the Pods can run.',
-    {
-      that: `[${present}].all(names, names.all(name, name in ${JSON.stringify(required)}) || size(names) == 1 && names != ["a toleration"])`,
-      expect: 'no other scheduling rules',
-      found: present,
-    },
+  return asSlight(
+    constraintCheck(
+      deploymentTarget(app, namespace),
+      'other-rules',
+      'The Pod template has no other scheduling rules',
+      'Each additional rule changes where the Pods can run.',
+      {
+        that: `[${present}].all(names, names.all(name, name in ${JSON.stringify(required)}) || size(names) == 1 && names != ["a toleration"])`,
+        expect: 'no other scheduling rules',
+        found: present,
+      },
+    ),
   );
 }
 

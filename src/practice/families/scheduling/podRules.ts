@@ -211,7 +211,12 @@ export const affinityGoal = defineGoal<AffinitySpec>({
         createAvailableCheck(spec),
         forbidOtherScheduling(spec, relation === 'near' ? 'a required Pod affinity' : 'a required Pod anti-affinity'),
         hasAnchor
-          ? protectNodes(spec, [], { resource: 'deployments.apps', namespace: anchor.namespace, name: anchor.app })
+          ? protectNodes(spec, [], {
+              resource: 'deployments.apps',
+              namespace: anchor.namespace,
+              name: anchor.app,
+              allowRecreate: true,
+            })
           : protectNodes(spec),
       ],
       solution: solveAffinity(spec, notes),

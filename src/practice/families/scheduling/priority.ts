@@ -270,7 +270,7 @@ export const priorityGoal = defineGoal<PrioritySpec>({
           'The existing PriorityClasses are unchanged',
           'Other workloads rely on the order of the existing classes.',
           15,
-          { resource: priorityResource, except: [spec.name] },
+          { resource: priorityResource, except: [spec.name], allowRecreate: true },
         ),
       ],
     }),

@@ -190,7 +190,9 @@ export const quotaFitGoal = defineGoal<QuotaFitSpec>({
       files: { 'app.yaml': toYaml(...presentItems(apps)) },
       prepare: ['settle', 'kubectl apply -f app.yaml'],
       context: [`The ${describeApp(spec)} has no Pods because of a ResourceQuota.`],
-      constraints: [`Do not modify the ResourceQuota${neighbor ? ` or the Deployment ${code(neighbor)}` : ''}.`],
+      constraints: [
+        `Do not modify or delete the ResourceQuota${neighbor ? ` or the Deployment ${code(neighbor)}` : ''}.`,
+      ],
       hints: [`\`kubectl describe quota -n ${namespace}\` shows what is used and what is allowed.`],
       violations: [taskScript('no-quota', 'You deleted the quota.', `kubectl delete quota budget -n ${namespace}`)],
     });

@@ -2,7 +2,15 @@
 
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { CheckCondition } from '../../labs/checks/condition.ts';
-import { asSetting, constraintCheck, expectNone, expectThat, protectObjects, type TaskCheck } from '../checks.ts';
+import {
+  asSetting,
+  asSlight,
+  constraintCheck,
+  expectNone,
+  expectThat,
+  protectObjects,
+  type TaskCheck,
+} from '../checks.ts';
 import { kubernetesDocs } from '../docs.ts';
 import { defineGoal } from '../family.ts';
 import { coreManifest, type Manifest, namespaceManifest } from '../manifests.ts';
@@ -60,12 +68,14 @@ export const hasAmount = (expression: string, amount: string, expect: string): C
 
 /** A second object would add limits, or compete with the defaults. */
 const forbidOthers = ({ namespace, quota, range }: LimitsSpec): TaskCheck =>
-  protectObjects(
-    'No other limits are set in the namespace',
-    'All ResourceQuotas and LimitRanges of a namespace apply together.',
-    5,
-    { resource: 'resourcequotas', namespace, forbidNew: true, ...(quota.length > 0 && { except: ['budget'] }) },
-    { resource: 'limitranges', namespace, forbidNew: true, ...(range && { except: ['containers'] }) },
+  asSlight(
+    protectObjects(
+      'No other limits are set in the namespace',
+      'All ResourceQuotas and LimitRanges of a namespace apply together.',
+      5,
+      { resource: 'resourcequotas', namespace, forbidNew: true, ...(quota.length > 0 && { except: ['budget'] }) },
+      { resource: 'limitranges', namespace, forbidNew: true, ...(range && { except: ['containers'] }) },
+    ),
   );
 
 const otherLimitsEffect = 'An additional limit rejects objects that the namespace is meant to accept.';
@@ -98,12 +108,14 @@ function createQuotaChecks({ namespace, quota }: LimitsSpec): TaskCheck[] {
 
   return [
     required,
-    constraintCheck(
-      { resource: 'resourcequotas', namespace, name: 'budget' },
-      'other-quotas',
-      'The ResourceQuota has no other limits',
-      otherLimitsEffect,
-      { that: `size(${hard}) <= ${quota.length}`, expect: 'no other limits', found: `${hard}.map(key, key)` },
+    asSlight(
+      constraintCheck(
+        { resource: 'resourcequotas', namespace, name: 'budget' },
+        'other-quotas',
+        'The ResourceQuota has no other limits',
+        otherLimitsEffect,
+        { that: `size(${hard}) <= ${quota.length}`, expect: 'no other limits', found: `${hard}.map(key, key)` },
+      ),
     ),
   ];
 }
@@ -142,12 +154,14 @@ function createRangeChecks(namespace: string, range: NonNullable<LimitsSpec['ran
 
   return [
     required,
-    constraintCheck(
-      { resource: 'limitranges', namespace, name: 'containers' },
-      'other-ranges',
-      'The LimitRange has no other limits or defaults',
-      otherLimitsEffect,
-      expectNone(`${settings}.filter(each, !(each in ${JSON.stringify(wanted)}))`, 'no other limits or defaults'),
+    asSlight(
+      constraintCheck(
+        { resource: 'limitranges', namespace, name: 'containers' },
+        'other-ranges',
+        'The LimitRange has no other limits or defaults',
+        otherLimitsEffect,
+        expectNone(`${settings}.filter(each, !(each in ${JSON.stringify(wanted)}))`, 'no other limits or defaults'),
+      ),
     ),
   ];
 }

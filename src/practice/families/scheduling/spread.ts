@@ -1,7 +1,7 @@
 // The goal that spreads the Pods of a Deployment with a topology spread constraint.
 
 import type { TopologySpreadConstraint } from '#kubernetes/apis/types.ts';
-import { expectThat, limitChanges, type TaskCheck } from '../checks.ts';
+import { asSlight, expectThat, limitChanges, type TaskCheck } from '../checks.ts';
 import { createRolloutCheck, deploymentTarget, describeApp, expectOfPods, patchApp } from '../deployment.ts';
 import { kubernetesDocs, seeExplain } from '../docs.ts';
 import { defineGoal, type TaskContent } from '../family.ts';
@@ -96,12 +96,14 @@ function createSpreadChecks(spec: SpreadSpec): TaskCheck[] {
         'p.spec.?nodeName.orValue("not scheduled")',
       ),
     ),
-    limitChanges(
-      deploymentTarget(app, namespace),
-      'one-constraint',
-      'There is no second spread constraint',
-      'A Pod must satisfy all of its constraints at once.',
-      { that: `size(${podTemplate}.?topologySpreadConstraints.orValue([])) <= 1`, expect: 'at most one constraint' },
+    asSlight(
+      limitChanges(
+        deploymentTarget(app, namespace),
+        'one-constraint',
+        'There is no second spread constraint',
+        'A Pod must satisfy all of its constraints at once.',
+        { that: `size(${podTemplate}.?topologySpreadConstraints.orValue([])) <= 1`, expect: 'at most one constraint' },
+      ),
     ),
     protectNodes(spec),
   ];

@@ -180,7 +180,7 @@ export const addressesGoal = defineGoal<AddressSpec>({
             gradedBy(`${step} to ${code(`~/${path}`)}.`, id),
           ),
         ),
-        constraints: ['Do not modify the Pods or the Service.'],
+        constraints: ['Do not modify or recreate the Pods or the Service.'],
       },
       hints: [
         `${code(`kubectl describe pod,service ${name} -n ${namespace}`)} shows the addresses and ports. Run commands in a Pod with \`kubectl exec\`.`,

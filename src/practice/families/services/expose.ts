@@ -2,6 +2,7 @@
 
 import type { ServicePort } from '#kubernetes/apis/types.ts';
 import {
+  asSlight,
   constraintCheck,
   expectValue,
   objectCheck,
@@ -37,16 +38,18 @@ const mainPort = 'object.spec.ports.filter(p, p.port == 80)[0]';
 const allPorts = 'object.spec.ports.map(p, string(p.port) + "/" + p.protocol)';
 
 const forbidOtherPorts = (spec: ExposureSpec): TaskCheck =>
-  constraintCheck(
-    targetOf(spec),
-    'other-ports',
-    'The Service has no other ports',
-    'Every port of a Service is exposed to its clients.',
-    {
-      that: `size(${allPorts}) <= ${spec.features.includes('metrics') ? 2 : 1}`,
-      expect: 'only the required ports',
-      found: allPorts,
-    },
+  asSlight(
+    constraintCheck(
+      targetOf(spec),
+      'other-ports',
+      'The Service has no other ports',
+      'Every port of a Service is exposed to its clients.',
+      {
+        that: `size(${allPorts}) <= ${spec.features.includes('metrics') ? 2 : 1}`,
+        expect: 'only the required ports',
+        found: allPorts,
+      },
+    ),
   );
 
 const extraPortScript = (spec: ExposureSpec, fields: Fields): TaskScript =>
@@ -340,7 +343,7 @@ export const exposeGoal = (type: ServiceType): TaskGoal =>
             'The Deployment and the existing Pods are unchanged',
             'Other objects rely on the labels and ports of these Pods.',
             8,
-            deploymentTarget(name, namespace),
+            { ...deploymentTarget(name, namespace), allowRecreate: true },
             ...selectExistingPods(namespace),
           ),
         ],

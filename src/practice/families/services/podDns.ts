@@ -82,6 +82,7 @@ function protectOtherEntries({ app, namespace, features }: PodDnsSpec): TaskChec
   ];
   return {
     id: 'other-entries',
+    slight: true,
     kind: 'unchanged',
     title: 'The Pod template has no other DNS entries',
     why: 'Every search domain, DNS server, option and host alias changes how the application resolves names.',

@@ -29,7 +29,10 @@ export const serviceTarget = (name: string, namespace: string): NamedTarget => (
 
 /** Grades "Do not modify" for one object, which must not be recreated either. */
 export const protectObject = (target: NamedTarget, kind: string): TaskCheck =>
-  protectObjects(`The ${kind} is unchanged`, 'Changing or recreating it can interrupt the application.', 8, target);
+  protectObjects(`The ${kind} is unchanged`, 'Changing it can interrupt the application.', 8, {
+    ...target,
+    allowRecreate: true,
+  });
 
 export const serviceDocs = (section: string): DocsLink =>
   kubernetesDocs('Service', 'concepts/services-networking/service', 'service', section);

@@ -285,7 +285,7 @@ function buildServiceCidrTask(spec: ServiceCidrSpec): TaskContent {
           'Clients depend on the addresses and ports of existing Services, and new Services on the default range.',
           10,
           { resource, name: 'kubernetes' },
-          { resource: 'services', except: [name] },
+          { resource: 'services', except: [name], allowRecreate: true },
         ),
       ],
       violations: [

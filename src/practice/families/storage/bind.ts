@@ -2,7 +2,6 @@
 
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import type { PassageId } from '../../labs/pages/references.ts';
-import { limitedPoints } from '../../labs/score.ts';
 import { expectNone, expectThat, expectValue, type TaskCheck } from '../checks.ts';
 import { appArguments, deploymentTarget, describeApp, showRollout } from '../deployment.ts';
 import { defineGoal, type TaskContent, type TaskScript } from '../family.ts';
@@ -73,7 +72,6 @@ const createReleaseCheck = ({ name, namespace }: Claim, volume: string): TaskChe
   title: 'No released PersistentVolume is freed manually',
   why: 'Removing the claimRef of a released volume modifies it, and gives its data to the next PVC.',
   weight: 2,
-  maxPoints: limitedPoints,
   resource: 'persistentvolumes',
   name: volume,
   with: { claim: { resource: 'persistentvolumeclaims', namespace, name } },
@@ -387,7 +385,7 @@ export const repairGoal = defineGoal<ClaimRepairSpec>({
         protectStorage(
           'The volume and the Deployment are unchanged',
           { resource: 'persistentvolumes', forbidNew: true },
-          deploymentTarget(app, namespace),
+          { ...deploymentTarget(app, namespace), allowRecreate: true },
         ),
       ],
       solution: solveRepair(spec),

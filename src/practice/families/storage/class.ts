@@ -212,7 +212,7 @@ export const classGoal = defineGoal<ClassSpec>({
         constraints: [
           isDefault
             ? `Do not delete ${code(defaultClass)} or change its other settings.`
-            : `Do not modify ${code(defaultClass)}, which must remain the only default StorageClass.`,
+            : `Do not modify or delete ${code(defaultClass)}, which must remain the only default StorageClass.`,
         ],
       },
       hints: [

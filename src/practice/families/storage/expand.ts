@@ -189,7 +189,7 @@ export const expandGoal = defineGoal<ExpansionSpec>({
       ],
       constraints: [
         'Do not recreate the PVC.',
-        `Do not modify the other PVC${spec.isAllowed ? ', the StorageClasses' : ''} or any PersistentVolume.`,
+        `Do not modify or delete the other PVC${spec.isAllowed ? ', the StorageClasses' : ''} or any PersistentVolume.`,
       ],
       hints: ['The Deployment names its PVC under `volumes`.'],
       verify: stepComment(

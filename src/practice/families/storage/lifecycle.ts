@@ -316,7 +316,7 @@ export const reclaimGoal = defineGoal<ReclaimSpec>({
       prepare: ['settle', ...[spec, spec.neighbor].map(writeRecords)],
       context: [`The ${describeApp(spec)} stores its data on a dynamically provisioned volume.`],
       constraints: [
-        `Do not modify the StorageClass, other volumes, or ${sequel === 'nothing' ? 'any' : 'other'} PVCs and Deployments in namespace ${code(namespace)}.`,
+        `Do not modify or delete the StorageClass, other volumes, or ${sequel === 'nothing' ? 'any' : 'other'} PVCs and Deployments in namespace ${code(namespace)}.`,
       ],
       minPoints: [
         requireToPass('retained'),

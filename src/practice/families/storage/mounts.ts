@@ -3,7 +3,7 @@
 import type { PersistentVolumeClaimSpec, Volume as PodVolume, VolumeMount } from '#kubernetes/apis/types.ts';
 import type { DocsLink } from '../../labs/lab.ts';
 import type { PassageId } from '../../labs/pages/references.ts';
-import { limitChanges, type TaskCheck } from '../checks.ts';
+import { asSlight, limitChanges, type TaskCheck } from '../checks.ts';
 import {
   appImage,
   appManifest,
@@ -128,15 +128,17 @@ function createMountChecks(spec: MountSpec): TaskCheck[] {
   const { app, namespace, types, isShared } = spec;
   const plans = types.map((type) => planMount(spec, type));
   const target = deploymentTarget(app, namespace);
-  const otherMounts = limitChanges(
-    target,
-    'other-mounts',
-    'There are no other mounts',
-    'A mount hides the files that the image has at its path.',
-    {
-      that: `size(allContainers(object).map(c, volumeMounts(c)).flatten()) <= ${plans.length + Number(isShared)}`,
-      expect: 'only the required mounts',
-    },
+  const otherMounts = asSlight(
+    limitChanges(
+      target,
+      'other-mounts',
+      'There are no other mounts',
+      'A mount hides the files that the image has at its path.',
+      {
+        that: `size(allContainers(object).map(c, volumeMounts(c)).flatten()) <= ${plans.length + Number(isShared)}`,
+        expect: 'only the required mounts',
+      },
+    ),
   );
   const checks = plans.map(
     ({ mount: { mountPath, subPath = '' }, that }, i): TaskCheck => ({

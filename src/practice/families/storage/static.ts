@@ -105,7 +105,7 @@ function describeStaticTask(spec: StaticSpec) {
       isMounted && describeMountStep(spec),
     ],
     passage: 'persistent-volumes#overview' as const,
-    constraints: [rival !== undefined && 'Do not modify or use the existing PersistentVolume.'],
+    constraints: [rival !== undefined && 'Do not modify, delete or use the existing PersistentVolume.'],
   };
 }
 

@@ -1,6 +1,14 @@
 // The goal that creates a HorizontalPodAutoscaler.
 
-import { expectThat, expectValue, limitChanges, type NamedTarget, objectCheck, type TaskCheck } from '../checks.ts';
+import {
+  asSlight,
+  expectThat,
+  expectValue,
+  limitChanges,
+  type NamedTarget,
+  objectCheck,
+  type TaskCheck,
+} from '../checks.ts';
 import {
   appArguments,
   appManifest,
@@ -201,12 +209,17 @@ const protectTemplate = ({ app, namespace, lacksRequest }: AutoscaleSpec): TaskC
 });
 
 const forbidOtherRequests = ({ app, namespace }: TaskApp): TaskCheck =>
-  limitChanges(
-    deploymentTarget(app, namespace),
-    'other-requests',
-    'The container has no other requests',
-    'Every request reserves capacity on a node.',
-    { that: `size(${containerNamed(app)}.resources.?requests.orValue({})) <= 1`, expect: 'only the required request' },
+  asSlight(
+    limitChanges(
+      deploymentTarget(app, namespace),
+      'other-requests',
+      'The container has no other requests',
+      'Every request reserves capacity on a node.',
+      {
+        that: `size(${containerNamed(app)}.resources.?requests.orValue({})) <= 1`,
+        expect: 'only the required request',
+      },
+    ),
   );
 
 const forbidSecondAutoscaler = ({ app, namespace }: TaskApp): TaskCheck => ({

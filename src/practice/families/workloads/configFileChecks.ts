@@ -129,7 +129,7 @@ export function listProtectiveChecks(spec: ConfigFileSpec): TaskCheck[] {
       'The configuration belongs in the ConfigMap, and a restart is enough to load it.',
       8,
       { ...deploymentTarget(app, namespace), allowRecreate: true },
-      { resource: 'services', namespace },
+      { resource: 'services', namespace, allowRecreate: true },
     ),
   ];
 }

@@ -1,7 +1,7 @@
 // The goals that create a ConfigMap or a Secret, and pass it to a Deployment as variables or files.
 
 import type { DocsLink } from '../../labs/lab.ts';
-import { expectValue, limitChanges, objectCheck, type TaskCheck } from '../checks.ts';
+import { asSlight, expectValue, limitChanges, objectCheck, type TaskCheck } from '../checks.ts';
 import {
   appArguments,
   awaitNewPods,
@@ -201,15 +201,17 @@ function createEffectCheck(spec: ConfigurationSpec, usage: Usage): TaskCheck {
 
 function forbidOtherEntries({ app, namespace, usages }: ConfigurationSpec): TaskCheck {
   const lists = [...usages.map((usage) => `${changedLists[usage]}(${containerNamed(app)})`), 'volumes(object)'];
-  return limitChanges(
-    deploymentTarget(app, namespace),
-    'other-entries',
-    'The container has no other variables or mounts',
-    'An additional variable or mount can change how the application behaves.',
-    {
-      that: lists.map((list) => `size(${list}) <= 1`).join(' && '),
-      expect: 'only the required variables, mounts and volumes',
-    },
+  return asSlight(
+    limitChanges(
+      deploymentTarget(app, namespace),
+      'other-entries',
+      'The container has no other variables or mounts',
+      'An additional variable or mount can change how the application behaves.',
+      {
+        that: lists.map((list) => `size(${list}) <= 1`).join(' && '),
+        expect: 'only the required variables, mounts and volumes',
+      },
+    ),
   );
 }
 

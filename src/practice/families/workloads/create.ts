@@ -3,7 +3,7 @@
 import type { CheckCondition } from '../../labs/checks/condition.ts';
 import type { DocsLink } from '../../labs/lab.ts';
 import type { PassageId } from '../../labs/pages/references.ts';
-import { constraintCheck, expectValue, type NamedTarget, protectObjects, type TaskCheck } from '../checks.ts';
+import { asSlight, constraintCheck, expectValue, type NamedTarget, protectObjects, type TaskCheck } from '../checks.ts';
 import { drawTaskApp, type TaskApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
 import type { TaskDraw } from '../draw.ts';
@@ -274,6 +274,7 @@ const protectService = ({ app, namespace }: TaskApp): TaskCheck =>
     resource: 'services',
     namespace,
     name: `${app}-peers`,
+    allowRecreate: true,
   });
 
 function forbidAdditions(spec: CreationSpec): TaskCheck {
@@ -281,13 +282,15 @@ function forbidAdditions(spec: CreationSpec): TaskCheck {
   const names = 'allContainers(object).map(c, c.name)';
   const ports = 'allContainers(object).map(c, containerPorts(c).map(p, p.containerPort)).flatten()';
 
-  return constraintCheck(
-    targetOf(spec),
-    'no-additions',
-    'Nothing else is added to the Pod',
-    'Whatever is left over from an example runs in every Pod.',
-    { that: `size(${names}) <= ${count}`, expect: count === 1 ? 'one container' : 'two containers', found: names },
-    spec.extras.includes('port') && { that: `size(${ports}) <= 1`, expect: 'one port', found: ports },
+  return asSlight(
+    constraintCheck(
+      targetOf(spec),
+      'no-additions',
+      'Nothing else is added to the Pod',
+      'Whatever is left over from an example runs in every Pod.',
+      { that: `size(${names}) <= ${count}`, expect: count === 1 ? 'one container' : 'two containers', found: names },
+      spec.extras.includes('port') && { that: `size(${ports}) <= 1`, expect: 'one port', found: ports },
+    ),
   );
 }
 

@@ -313,7 +313,7 @@ function buildVerticalTask(spec: VerticalSpec): TaskContent {
         `The ${kind} is unchanged`,
         'The autoscaler changes the requests of Pods, so the Pod template needs no change.',
         10,
-        workload,
+        { ...workload, allowRecreate: true },
       ),
     ],
     violations: [

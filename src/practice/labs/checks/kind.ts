@@ -41,8 +41,8 @@ export interface CheckSpec {
   after?: readonly number[];
   /** The highest total score while the check fails. */
   maxPoints?: number;
-  /** Replaces the usual limit for a harmful finding of a constraint. Only generated tasks set it. */
-  maxPointsIfHarmful?: number;
+  /** Breaking this constraint costs only its weight. Any other one limits the score. */
+  slight?: boolean;
   /** Those of the task's skills that the check tests. Read them with `skillsOfCheck`, which has the defaults. */
   skills?: readonly string[];
   /** The title and the fields of an `object` or `converge` check for real clusters. The simulator ignores it. */
@@ -82,9 +82,7 @@ export interface Finding {
   slip?: SlipKind;
   /** The highest total score while this finding remains. */
   maxPoints?: number;
-  /** It shows more access, a deletion or a changed guard. In a constraint, the grader turns this into `maxPoints`. */
-  isHarmful?: true;
-  /** It shows a precaution that the task does not allow. In a constraint, the grader turns this into `share`. */
+  /** It shows a harmless extra. It never limits the score, and the grader gives a constraint a `share`. */
   isSlight?: true;
   /** The part of its weight that the failed check still earns, from 0 to 1. Only a check's first finding has it. */
   share?: number;

@@ -184,7 +184,6 @@ function evaluateOutcome(
           {
             expected: `${describeClient(from)} cannot connect to ${what}`,
             found: 'the connection succeeds',
-            isHarmful: true,
           },
         ]
       : [];

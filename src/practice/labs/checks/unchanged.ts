@@ -14,7 +14,7 @@ import {
 import { isInWorkingDirectory } from './file.ts';
 import type { CheckContext, CheckKind, CheckSpec, Finding } from './kind.ts';
 import { compareSelections, recordSelections, reportDeletion, reportRecreation } from './protection/compare.ts';
-import { reportModification } from './protection/guards.ts';
+import { reportModification } from './protection/slight.ts';
 import { type ProtectedSelection, selectionsField, validateSelections } from './protection/spec.ts';
 import { isSystemAnnotation } from './systemAnnotations.ts';
 import { type CheckTarget, describeTarget, lookUpTarget, targetFields } from './target.ts';
@@ -59,8 +59,12 @@ function comparableFields(object: KubeObject): Json {
   };
 }
 
-const reportChanges = (expected: string, changes: readonly FieldDifference[]): Finding[] =>
-  changes.length > 0 ? [{ expected, found: describeDifferences(changes), slip: 'changed' }] : [];
+function reportChanges(object: KubeObject, expected: string, changes: readonly FieldDifference[]): Finding[] {
+  if (changes.length === 0) return [];
+
+  const paths = changes.map(({ path }) => path);
+  return [reportModification(object, paths, { expected, found: describeDifferences(changes) })];
+}
 
 /** A condition permits some changes, so the finding lists those that break it when each is applied alone. */
 function evaluateCondition(
@@ -91,11 +95,16 @@ function compareContent(spec: UnchangedSpec, old: KubeObject, object: KubeObject
   if (fields)
     return fields.flatMap((path) =>
       reportChanges(
+        object,
         `${path} of ${what} is unchanged`,
         listDifferences(getAtPath(old, path.split('.')), getAtPath(object, path.split('.')), path),
       ),
     );
-  return reportChanges(`${what} is unchanged`, listDifferences(comparableFields(old), comparableFields(object)));
+  return reportChanges(
+    object,
+    `${what} is unchanged`,
+    listDifferences(comparableFields(old), comparableFields(object)),
+  );
 }
 
 /** The protected files, each with its key in the snapshot. */
@@ -130,11 +139,10 @@ function compareSingleObject(spec: UnchangedSpec, { world: { client }, before }:
   if (!object) return old ? [reportDeletion(describeTarget(spec as CheckTarget))] : [];
   if (!old) return [{ expected: `no ${describeTarget(spec as CheckTarget)}`, found: 'it was created' }];
 
-  const isRecreated = !spec.allowRecreate && old.metadata.uid !== object.metadata.uid;
-  const recreation = isRecreated ? reportRecreation(`${describeTarget(spec as CheckTarget)} is unchanged`) : undefined;
-  return reportModification(object, recreation, () =>
-    compareContent(spec, withoutBookkeeping(old), withoutBookkeeping(object)),
-  );
+  if (!spec.allowRecreate && old.metadata.uid !== object.metadata.uid)
+    return [reportRecreation(`${describeTarget(spec as CheckTarget)} is unchanged`)];
+
+  return compareContent(spec, withoutBookkeeping(old), withoutBookkeeping(object));
 }
 
 export const unchanged: CheckKind<UnchangedSpec> = {
@@ -192,10 +200,10 @@ export const unchanged: CheckKind<UnchangedSpec> = {
   anywhere: isInWorkingDirectory,
   run(spec, context) {
     const findings = [...compareSingleObject(spec, context), ...compareFiles(spec, context)];
-    if (!spec.objects || findings.some(({ isHarmful }) => isHarmful)) return findings;
+    if (!spec.objects || findings.some(({ isSlight }) => !isSlight)) return findings;
 
     // The selections can include the single object, so they add only what would limit the score.
     const selected = compareSelections(spec.objects, context.world, unpackBaseline(context.before, spec.id));
-    return [...findings, ...selected.filter(({ isHarmful }) => isHarmful || findings.length === 0)];
+    return [...findings, ...selected.filter(({ isSlight }) => !isSlight || findings.length === 0)];
   },
 };

@@ -11,7 +11,7 @@ import { listResourceTypes } from '../resourceTypes.ts';
 import { listIfAvailable, listOwnObjects } from '../scope.ts';
 import { describeTarget } from '../target.ts';
 import { hashValue, listPendingFields, readProtectedFields } from './content.ts';
-import { reportModification } from './guards.ts';
+import { reportModification } from './slight.ts';
 import type { ProtectedSelection } from './spec.ts';
 
 interface ObjectRecord {
@@ -139,7 +139,6 @@ export const reportDeletion = (expected: string): Finding => ({
   expected,
   found: 'it was deleted',
   slip: 'changed',
-  isHarmful: true,
 });
 
 export const reportRecreation = (expected: string): Finding => ({
@@ -159,17 +158,17 @@ function compareObject(
   if (!hashes) return [];
   if (!object || object.metadata.deletionTimestamp) return selection.allowDelete ? [] : [reportDeletion(expected)];
 
-  const isRecreated = !selection.allowRecreate && hashValue(object.metadata.uid) !== record.uid;
-  return reportModification(object, isRecreated ? reportRecreation(expected) : undefined, () => {
-    const values = readProtectedFields(object, selection, pending);
-    const current = mapValues(values, hashValue);
-    const changed = Object.keys({ ...hashes, ...current })
-      .filter((path) => hashes[path] !== current[path])
-      .filter((path) => path !== 'spec.replicas' || !isAutoscaled(object, world));
-    if (changed.length === 0) return [];
+  if (!selection.allowRecreate && hashValue(object.metadata.uid) !== record.uid) return [reportRecreation(expected)];
 
-    return [{ expected, found: describeChanges(selection, changed, record.values, values), slip: 'changed' }];
-  });
+  const values = readProtectedFields(object, selection, pending);
+  const current = mapValues(values, hashValue);
+  const changed = Object.keys({ ...hashes, ...current })
+    .filter((path) => hashes[path] !== current[path])
+    .filter((path) => path !== 'spec.replicas' || !isAutoscaled(object, world));
+  if (changed.length === 0) return [];
+
+  const found = describeChanges(selection, changed, record.values, values);
+  return [reportModification(object, changed, { expected, found })];
 }
 
 function compareSelection(selection: ProtectedSelection, records: ObjectRecord[], world: LabCluster): Finding[] {
@@ -207,9 +206,11 @@ export const compareSelections = (
 ): Finding[] =>
   selections
     .flatMap((selection) => {
-      const records = getOwn(baseline, hashValue(selection));
+      // An update can add `allowRecreate` to an open task, which does not affect its records.
+      const { allowRecreate: _, ...recorded } = selection;
+      const records = getOwn(baseline, hashValue(selection)) ?? getOwn(baseline, hashValue(recorded));
       return records ? compareSelection(selection, records, world) : [];
     })
-    // Harm limits the score, so it must not be cut off.
-    .sort((a, b) => Number(b.isHarmful ?? false) - Number(a.isHarmful ?? false))
+    // Slight findings must not cut off one that limits the score.
+    .sort((a, b) => Number(a.isSlight ?? false) - Number(b.isSlight ?? false))
     .slice(0, maxFindings);

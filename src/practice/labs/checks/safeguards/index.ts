@@ -18,7 +18,6 @@ import {
   type SafeguardFinding,
 } from '../../incidents/health/safeguards/kubeconfigs.ts';
 import type { LabCluster } from '../../labCluster.ts';
-import { limitedPoints } from '../../score.ts';
 import { unpackBaseline } from '../baseline.ts';
 import { getInputLog, withoutRecording } from '../inputs.ts';
 import type { CheckKind, Finding } from '../kind.ts';
@@ -130,6 +129,6 @@ export const safeguards: CheckKind<SafeguardsSpec> = {
       for (const file of files) getInputLog()?.add('files', file);
       for (const object of objects) getInputLog()?.add('objects', object);
     }
-    return findings.map(({ expected, found }) => ({ expected, found, maxPoints: limitedPoints }));
+    return findings.map(({ expected, found }) => ({ expected, found }));
   },
 };

@@ -5,6 +5,7 @@ import type { Labels } from '#kubernetes/apimachinery/labels.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { deepEqual } from '#lib/json.ts';
 import type { LabCluster } from '../../labCluster.ts';
+import { limitedPoints } from '../../score.ts';
 import type { Finding } from '../kind.ts';
 import { listIfAvailable, listInOwnNamespaces, listOwnNamespaces } from '../scope.ts';
 import { allOf, anyOf, exactly, type Formula, not } from '../sets/formula.ts';
@@ -116,7 +117,7 @@ export function reportViolation({ kind, connections }: TrafficViolation, current
         expected: 'only the traffic that the task allows',
         found: describe('can also connect'),
         source,
-        isHarmful: true,
+        maxPoints: limitedPoints,
       },
     ];
   if (kind === 'blocked')
@@ -137,7 +138,7 @@ function reportExcess(violation: TrafficViolation, current: TrafficEnvironment):
   const harmful = reportViolation({ ...violation, connections }, current);
   return harmful.length > 0
     ? harmful
-    : findings.map(({ isHarmful: _, ...finding }) => ({ ...finding, isSlight: true }));
+    : findings.map(({ maxPoints: _, ...finding }) => ({ ...finding, isSlight: true }));
 }
 
 export function compareTraffic(
