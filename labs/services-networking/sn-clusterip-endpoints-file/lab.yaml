@@ -108,13 +108,14 @@ checks:
     selector: kubernetes.io/service-name=__APP__
     with:
       pods: {resource: pods, namespace: gallery, selector: app=__APP__}
+      deployments: {resource: deployments.apps, namespace: gallery}
     within: 60
     conditions:
       - that: pods.filter(p, hasCondition(p, "Ready")).size() == 3
         expect: 3 ready Pods, as at the start
         found: pods.filter(p, hasCondition(p, "Ready")).size()
-      - that: size(pods) == 4
-        expect: 4 Pods, as at the start
+      - that: deployments.filter(d, d.metadata.name in ["__APP__", "__APP__-next"]).map(d, d.spec.replicas) == [3, 1]
+        expect: Deployments with 3 replicas and 1 replica, as at the start
   - id: report
     kind: file
     title: endpoints.txt lists the ready endpoints

@@ -15,14 +15,14 @@ const limited = { maxPoints: 60 };
 const marks: TaskTable<Readonly<Record<string, object>>> = {
   'ca-helm-template-no-crds': { 'file-values': slight, 'release-values': slight },
   'ca-kubeconfig-inspect': { untouched: slight },
-  'sn-clusterip-endpoints-file': { 'readiness-kept': { kind: 'converge', within: 60 } },
   'sn-gateway-basic': { 'other-routes': slight },
   'sn-ingress-paths': { 'other-hosts': slight },
   'sn-nodeport-handover': { address: limited },
   'ts-cni-config-missing': { north: { fields: ['metadata.uid'] } },
   'wl-config-env-and-files': { 'other-variables': slight },
   'wl-hpa-behavior': { 'scale-up': slight },
-  // Unlike the new check, the saved one does not wait for a rollout.
+  // Unlike the new checks, these two fail during a rollout.
+  'sn-clusterip-endpoints-file': { 'readiness-kept': slight },
   'wl-one-pod-per-node': { 'workers-only': slight },
   'gen-cluster': { available: limited, 'rest:unchanged': slight },
   'gen-network-policy': { 'other-traffic': limited },
