@@ -76,7 +76,7 @@ checks:
     namespace: kube-system
     name: coredns
     conditions:
-      - that: object.data.Corefile.split("\n").exists(line, line.matches("^[ \t]*forward[ \t]+[.][ \t]+/etc/resolv[.]conf\\s*([{#]|$)"))
+      - that: object.data.Corefile.split("\n").exists(line, line.matches("^[ \t]*forward[ \t]+(dns://)?[.](:53)?[ \t]+/etc/resolv[.]conf\\s*([{#]|$)"))
         expect: the original upstream servers (/etc/resolv.conf) for all other names
         found: object.data.Corefile.findAll("forward [^{\n]*").map(line, line.trim())
       - that: >-

@@ -202,7 +202,7 @@ function protectOtherRules(spec: CorednsSpec): TaskCheck {
   const namesIn = (configMap: string): string =>
     String.raw`${wordsOf(configMap)}.filter(w, !w.startsWith("/")).join(" ").replace("\\.", ".").replace("[.]", ".").findAll("[a-z0-9-]+([.][a-z0-9-]+)+")`;
   const own = ['127.0.0.1', '10.96.0.10', ...spec.features.flatMap((feature) => describeChange(spec, feature).names)];
-  const keepsSettings = `["forward . /etc/resolv.conf", "pods insecure"].all(s, ${wordsOf('object')}.join(" ").contains(s))`;
+  const keepsSettings = `["forward . /etc/resolv.conf", "pods insecure"].all(s, ${wordsOf('object')}.join(" ").replace("dns://", "").replace(".:53", ".").contains(s))`;
   return {
     id: 'other-rules',
     kind: 'unchanged',

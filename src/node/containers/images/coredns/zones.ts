@@ -38,9 +38,15 @@ export function reverseZones(network: string): string[] | undefined {
   );
 }
 
+/** Ignores a transport and a port, like `Host.NormalizeExact` in upstream's plugin/normalize.go. */
+function normalizeZone(word: string): string[] {
+  const zone = word.replace(/^(dns|tls|quic|grpc|https):\/\/|:\d+$/g, '');
+  return reverseZones(zone) ?? [toFqdn(zone)];
+}
+
 /** Returns the zones in a plugin's arguments, or its server block's zones if there are none. */
 export const zonesFrom = (words: readonly string[], { zones }: ServerBlockContext): readonly string[] =>
-  words.length > 0 ? words.flatMap((word) => reverseZones(word) ?? [toFqdn(word.replace(/:\d+$/, ''))]) : zones;
+  words.length > 0 ? words.flatMap(normalizeZone) : zones;
 
 /** Converts `7.113.0.203.in-addr.arpa.` to `203.0.113.7`. */
 export const addressFromReverseName = (name: string): string | undefined =>

@@ -6,7 +6,7 @@ import { seededInt } from '#lib/sim/index.ts';
 import { parseResolvConf, queryDnsServer, toConnectResult } from '#linux/shell/index.ts';
 import type { CoreDnsPluginSetup, CoreDnsReply, CoreDnsRequest, ServerBlockContext } from '../plugin.ts';
 import type { CorefileTokenReader } from '../tokens.ts';
-import { isWithinZone, toFqdn, zonesFrom } from '../zones.ts';
+import { isWithinZone, zonesFrom } from '../zones.ts';
 
 interface Server {
   address: string;
@@ -100,7 +100,7 @@ export const forward: CoreDnsPluginSetup = (reader, site) => {
   const all: { from: string; servers: readonly Server[]; except: readonly string[]; policy: string }[] = [];
   while (reader.next()) {
     if (!reader.nextArgument()) throw reader.argumentError();
-    const from = toFqdn(reader.word);
+    const [from = '.'] = zonesFrom([reader.word], site);
     const to = reader.rest();
     if (to.length === 0) throw reader.argumentError();
     const one: { from: string; servers: readonly Server[]; except: readonly string[]; policy: string } = {

@@ -56,7 +56,11 @@ const listReservedNodes = ({ client }: LabCluster): string[] =>
     .map(({ metadata }) => `a taint keeps ordinary Pods off node ${metadata.name}`);
 
 export const corefilePlugins = [
-  { statement: 'CoreDNS forwards queries for external names', directive: 'forward .', pattern: /^\s*forward\s+\.\s/m },
+  {
+    statement: 'CoreDNS forwards queries for external names',
+    directive: 'forward .',
+    pattern: /^\s*forward\s+(\w+:\/\/)?\.(:\d+)?\s/m,
+  },
   { statement: 'CoreDNS detects forwarding loops', directive: 'loop', pattern: /^\s*loop\b/m },
 ];
 
