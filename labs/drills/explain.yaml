@@ -14,7 +14,7 @@ drills:
         path: /opt/drill/out.txt
         as: text
         conditions:
-          - {that: 'value.matches("FIELD: +__FIELD__ <")', expect: the documentation for the field that the goal describes, found: 'value.contains("FIELD:") ? value.find("FIELD: +[A-Za-z]+") : value.split("\n")[0]'}
+          - {that: 'value.matches("(FIELD|RESOURCE): +__FIELD__ <")', expect: the documentation for the field that the goal describes, found: 'value.matches("(FIELD|RESOURCE):") ? value.find("(FIELD|RESOURCE): +[A-Za-z]+") : value.split("\n")[0]'}
     solution:
       - kubectl explain po.spec.__FIELD__ > /opt/drill/out.txt
     also:
@@ -33,7 +33,7 @@ drills:
         path: /opt/drill/out.txt
         as: text
         conditions:
-          - {that: 'value.matches("FIELD: +__FIELD__ <")', expect: the documentation for the field that the goal describes, found: 'value.contains("FIELD:") ? value.find("FIELD: +[A-Za-z]+") : value.split("\n")[0]'}
+          - {that: 'value.matches("(FIELD|RESOURCE): +__FIELD__ <")', expect: the documentation for the field that the goal describes, found: 'value.matches("(FIELD|RESOURCE):") ? value.find("(FIELD|RESOURCE): +[A-Za-z]+") : value.split("\n")[0]'}
     solution:
       - kubectl explain po.spec.containers.startupProbe.__FIELD__ > /opt/drill/out.txt
     also:
@@ -52,7 +52,7 @@ drills:
         path: /opt/drill/out.txt
         as: text
         conditions:
-          - {that: 'value.matches("FIELD: +__FIELD__ <")', expect: the documentation for the field that the goal describes, found: 'value.contains("FIELD:") ? value.find("FIELD: +[A-Za-z]+") : value.split("\n")[0]'}
+          - {that: 'value.matches("(FIELD|RESOURCE): +__FIELD__ <")', expect: the documentation for the field that the goal describes, found: 'value.matches("(FIELD|RESOURCE):") ? value.find("(FIELD|RESOURCE): +[A-Za-z]+") : value.split("\n")[0]'}
     solution:
       - kubectl explain deploy.spec.__PARENT____FIELD__ > /opt/drill/out.txt
     wrong:
@@ -69,7 +69,7 @@ drills:
         path: /opt/drill/out.txt
         as: text
         conditions:
-          - {that: 'value.matches("FIELD: +__FIELD__ <")', expect: the documentation for the field that the goal describes, found: 'value.contains("FIELD:") ? value.find("FIELD: +[A-Za-z]+") : value.split("\n")[0]'}
+          - {that: 'value.matches("(FIELD|RESOURCE): +__FIELD__ <")', expect: the documentation for the field that the goal describes, found: 'value.matches("(FIELD|RESOURCE):") ? value.find("(FIELD|RESOURCE): +[A-Za-z]+") : value.split("\n")[0]'}
     solution:
       - kubectl explain cj.spec.__FIELD__ > /opt/drill/out.txt
     also:
@@ -88,11 +88,12 @@ drills:
         path: /opt/drill/out.txt
         as: text
         conditions:
-          - {that: 'value.matches("FIELD: +spec ") && value.matches("\\n +__NESTED__\\s+<")', expect: the fields of the spec at every depth, found: 'value.matches("FIELD: +spec ") ? "only the first level, or the spec of another kind" : "no explanation of a spec"'}
+          - {that: 'value.matches("(FIELD|RESOURCE): +spec ") && value.matches("\\n +__NESTED__\\s+<")', expect: the fields of the spec at every depth, found: 'value.matches("(FIELD|RESOURCE): +spec ") ? "only the first level, or the spec of another kind" : "no explanation of a spec"'}
     solution:
       - kubectl explain __SHORT__.spec --recursive > /opt/drill/out.txt
     also:
       - [kubectl explain __SHORT__.spec --recursive=true > /opt/drill/out.txt]
+      - [kubectl explain __SHORT__.spec --recursive -o plaintext-openapiv2 > /opt/drill/out.txt]
     wrong:
       - [kubectl explain __SHORT__.spec > /opt/drill/out.txt]
   - id: dr-explain-api-version

@@ -226,7 +226,7 @@ drills:
         path: /opt/drill/field.txt
         as: text
         conditions:
-          - {that: 'value.matches("FIELD: +__FIELD__ ")', expect: the documentation for the field __FIELD__, found: 'value.contains("FIELD:") ? value.find("FIELD: +[A-Za-z]+") : value.split("\n")[0]'}
+          - {that: 'value.matches("(FIELD|RESOURCE): +__FIELD__ ")', expect: the documentation for the field __FIELD__, found: 'value.matches("(FIELD|RESOURCE):") ? value.find("(FIELD|RESOURCE): +[A-Za-z]+") : value.split("\n")[0]'}
     solution:
       - kubectl explain po.spec.topologySpreadConstraints.__FIELD__ > /opt/drill/field.txt
     wrong:

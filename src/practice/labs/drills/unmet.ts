@@ -26,7 +26,8 @@ type TargetedCheck = CheckSpec & Partial<CheckTarget> & { path?: string; host?: 
 
 /** Returns undefined for a check on several objects, and for the kinds of checks whose findings name the object. */
 function describeSubject({ kind, resource, namespace, name, path, host }: TargetedCheck): string | undefined {
-  if (kind === 'host') return host;
+  // The user works on the base host without logging in to it.
+  if (kind === 'host') return host === 'base' ? undefined : host;
   if (kind === 'file' && path !== undefined) return path.startsWith('/') || host ? path : `~/${path}`;
   if (!['object', 'converge'].includes(kind) || resource === undefined || name === undefined) return undefined;
   return describeTarget({ resource, name, ...(namespace && namespace !== 'default' ? { namespace } : {}) });
