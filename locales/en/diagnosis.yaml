@@ -156,7 +156,7 @@ lesson:
   cpuUnit: A CPU value without a unit counts whole cores, and `100m` is a tenth of one.
   targetPort: Clients connect to `port`. `targetPort` is where the container listens, and it defaults to `port`.
   selector: A Service sends traffic only to Pods that have every label of its selector.
-  backendPort: A backend names the `port` of the Service, and not the port of the container.
+  backendPort: The port of a backend must be a `port` of its Service.
   pathType: '`Exact` matches one path, and `Prefix` also those below it. In `--rule`, a final `*` selects `Prefix`.'
   apiGroup: A rule covers a resource only in its API group, and `""` is the core group. `kubectl api-resources` lists the groups.
   subject: A subject matches by kind and name, and a ServiceAccount also by its own namespace. Nothing checks that it exists.

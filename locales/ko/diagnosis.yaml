@@ -153,7 +153,7 @@ lesson:
   cpuUnit: 단위가 없는 CPU 값은 코어 수이며, `100m`은 0.1코어입니다.
   targetPort: 클라이언트는 `port`로 접속합니다. `targetPort`는 컨테이너가 수신하는 포트이며, 기본값은 `port`입니다.
   selector: 서비스는 셀렉터의 레이블을 모두 가진 파드에만 트래픽을 보냅니다.
-  backendPort: 백엔드에는 컨테이너의 포트가 아니라 서비스의 `port`를 지정합니다.
+  backendPort: 백엔드의 포트는 해당 서비스의 `port` 중 하나여야 합니다.
   pathType: '`Exact`는 그 경로만, `Prefix`는 하위 경로까지 일치합니다. `--rule`에서는 경로 끝에 `*`를 붙이면 `Prefix`가 됩니다.'
   apiGroup: 규칙은 API 그룹이 맞는 리소스에만 적용되며, `""`는 코어 그룹입니다. 그룹은 `kubectl api-resources`로 확인합니다.
   subject: 주체는 종류와 이름이 맞아야 하고, ServiceAccount는 네임스페이스도 맞아야 합니다. 주체가 실제로 있는지는 검증되지 않습니다.

@@ -126,7 +126,7 @@ export function explainSite({ kind, rules, secret, defaultBackend, parent }: Sit
   const isIngress = kind === 'Ingress';
   const conditions = rules.flatMap(({ condition }) => condition?.type ?? []);
   return presentItems([
-    `A backend refers to the \`port\` of the Service, not to its \`targetPort\` ${code(podPort)}.`,
+    'A backend refers to the `port` of its Service, which `kubectl get service` shows.',
     rules.some(({ isExact }) => !isExact) &&
       `The path type ${code(isIngress ? 'Prefix' : 'PathPrefix')} also matches subpaths.`,
     rules.some(({ isExact }) => isExact) && 'The path type `Exact` does not match subpaths.',
