@@ -3,7 +3,7 @@
 
 import type { ExamPlan, PlannedTask } from '../labs/exams/plan.ts';
 import { examMinutes, toPercentages, totalMinutes } from '../labs/exams/random.ts';
-import { nominalMinutesOf, outlineIncident } from '../labs/incidents/generate.ts';
+import { listSymptoms, nominalMinutesOf, outlineIncident } from '../labs/incidents/generate.ts';
 import type { IncidentCatalog } from '../labs/incidents/types.ts';
 import { domainWeights, type ExamDomain, examDomains, type LabOutline } from '../labs/lab.ts';
 import { coreGoals, hasCoreFault, isCoreGoal } from './core.ts';
@@ -42,7 +42,10 @@ interface Candidate extends LabOutline, Slot {
   family: TaskFamily | undefined;
   /** As `FAMILY/GOAL`. */
   goal?: string;
-  /** No two tasks of an exam should share one: the goal of a task, or the main skills of an incident. */
+  /**
+   * No two tasks of an exam share one. A task has its goal, title and main skill, and an incident its first symptom, first
+   * skill and faults.
+   */
   topics: readonly string[];
   familiarity: number;
   /** The target time. `minutes` is the nominal time, with which the tasks are chosen. */
@@ -86,6 +89,10 @@ function drawIncidents(catalog: IncidentCatalog, draw: TaskDraw, level: 1 | 2, c
   return [...seeds].flatMap((seed) => outlineIncident(catalog, { level, seed }) ?? []);
 }
 
+/** The one in the incident's title. */
+const findFirstSymptom = ({ faults }: IncidentCatalog, ids: readonly string[]): string | undefined =>
+  listSymptoms(faults.filter(({ id }) => ids.includes(id)))[0];
+
 function listCandidates(incidents: IncidentCatalog, options: GeneratedExamOptions, design: ExamDesign): Candidate[] {
   const { seed, minutes, rateFamiliarity } = options;
   const draw = new TaskDraw(`${design.id}/${seed}`);
@@ -98,14 +105,20 @@ function listCandidates(incidents: IncidentCatalog, options: GeneratedExamOption
     kind: 'incident' as const,
     isCoreIncident: hasCoreFault(outline.faults),
     family: undefined,
-    topics: outline.skills ?? [],
+    // Some symptoms have the name of a skill.
+    topics: [
+      `symptom/${findFirstSymptom(incidents, outline.faults)}`,
+      ...(outline.skills ?? []).slice(0, 1),
+      ...outline.faults.map((id) => `fault/${id}`),
+    ],
   }));
   const tasks = listTaskFamilies().flatMap((family) =>
     taskLevels
       .flatMap((level) => drawTasksOfGoals(family, level, draw, design).map(outlineGeneratedTask))
       .map((outline) => {
         const goal = `${family.id}/${outline.goal}`;
-        return { ...outline, kind: kindOfGoal(family, outline.goal), family, goal, topics: [goal] };
+        const topics = [goal, outline.title, ...(outline.skills ?? []).slice(0, 1)];
+        return { ...outline, kind: kindOfGoal(family, outline.goal), family, goal, topics };
       }),
   );
   return draw
@@ -172,13 +185,10 @@ function findLowest<Item>(items: readonly Item[], rank: (item: Item) => readonly
   return ranked.sort((a, b) => a.ranks.map((value, i) => value - (b.ranks[i] ?? 0)).find(Boolean) ?? 0)[0]?.item;
 }
 
-const countRepeats = ({ topics }: Candidate, others: readonly Candidate[]): number =>
-  others.filter((other) => other.topics.some((topic) => topics.includes(topic))).length;
-
 function canJoin(candidate: Candidate, others: readonly Candidate[], { maxIncidents }: ExamDesign): boolean {
   const alike = others.filter(({ kind, difficulty }) => kind === 'incident' && difficulty === candidate.difficulty);
   const isTooMany = candidate.kind === 'incident' && alike.length >= (maxIncidents[candidate.difficulty] ?? Infinity);
-  return !isTooMany && !others.includes(candidate);
+  return !isTooMany && !others.some(({ topics }) => topics.some((topic) => candidate.topics.includes(topic)));
 }
 
 /** How often the user may have met a core goal before a new goal of its domain takes its slot. */
@@ -213,7 +223,6 @@ function chooseTasks(
       rankKind(one, kind),
       isCoreIncident && one.isCoreIncident && one.familiarity < seenFamiliarity ? 0 : 1,
       kind === 'core' ? 0 : 2 * countUses(one) + Number(one.family?.domain !== domain),
-      countRepeats(one, chosen),
       one.familiarity,
       core.indexOf(one.goal ?? ''),
       levelSurplus(one),
@@ -246,8 +255,7 @@ function fitTargetTime(
         .filter((next) => next.isCoreIncident || !old.isCoreIncident)
         .filter((next) => next !== old && canJoin(next, others, design))
         .map((next) => ({ index, old, next, rest: Math.abs(excess - old.minutes + next.minutes) }))
-        .filter(({ next, rest }) => rest < Math.abs(excess) && next.familiarity <= old.familiarity)
-        .filter(({ next }) => countRepeats(next, others) <= countRepeats(old, others));
+        .filter(({ next, rest }) => rest < Math.abs(excess) && next.familiarity <= old.familiarity);
     });
     const best = findLowest(swaps, ({ old, next, rest }) => [
       old.goal === next.goal ? 0 : old.kind === 'core' ? 2 : 1,

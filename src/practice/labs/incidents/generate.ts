@@ -25,7 +25,7 @@ export const incidentMinutes = { 1: 5, 2: 12, 3: 20 };
 export const nominalMinutesOf = ({ id, difficulty, minutes }: LabOutline): number =>
   parseIncidentId(id) ? incidentMinutes[difficulty] : minutes;
 
-const listSymptoms = (faults: readonly Fault[]): SymptomName[] =>
+export const listSymptoms = (faults: readonly Fault[]): SymptomName[] =>
   symptomNames.filter((name) => faults.some(({ symptom }) => symptom === name));
 
 const codeBlock = (commands: string): string => `\`\`\`bash\n${commands.trim()}\n\`\`\``;
