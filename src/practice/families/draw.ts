@@ -8,6 +8,11 @@ export class TaskDraw {
 
   constructor(private readonly key: string) {}
 
+  /** A separate sequence, whose choices do not shift the later ones of this sequence. */
+  fork(name: string): TaskDraw {
+    return new TaskDraw(`${this.key}/${name}`);
+  }
+
   /** Includes both bounds. */
   int(least: number, most: number): number {
     return least + seededInt(most - least + 1, this.key, String(this.count++));

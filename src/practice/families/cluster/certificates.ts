@@ -40,6 +40,8 @@ interface CertificatesSpec {
   change?: 'renew' | 'name';
   report?: 'expiry' | 'issuer';
   dnsName: string;
+  /** Begins the name of the answer file. */
+  filePrefix: string;
 }
 
 const showExpiration = (name: string): string =>
@@ -241,7 +243,8 @@ function reportCertificate(spec: CertificatesSpec): Subtask {
     change,
     report,
   } = spec;
-  const path = `/opt/report/${report}.txt`;
+  const fileName = `${spec.filePrefix}-${report}.txt`;
+  const path = `/opt/report/${fileName}`;
   const isExpiry = report === 'expiry';
   const subject = isExpiry ? 'expiration date' : "issuer's common name (CN)";
   const read = (own: string, option: string): string =>
@@ -262,7 +265,7 @@ function reportCertificate(spec: CertificatesSpec): Subtask {
       {
         id: 'report',
         kind: 'host',
-        title: `${report}.txt contains the ${subject}`,
+        title: `${fileName} contains the ${subject}`,
         why: 'The certificates of a cluster come from three different CAs, and can expire at different times.',
         weight: 30,
         host,
@@ -359,11 +362,19 @@ export const certificatesGoal = defineGoal<CertificatesSpec>({
   id: 'certificates',
   draw(draw, level) {
     const dnsName = `api.${draw.name(namespaceNames)}.example.com`;
+    const filePrefix = draw.fork('file').pick(['cert', 'certificate', 'tls', 'pki', 'audit', 'x509']);
     if (level === 3)
-      return { certificate: certificates[0], change: 'name', dnsName, ...(draw.chance() && { report: 'expiry' }) };
+      return {
+        certificate: certificates[0],
+        change: 'name',
+        dnsName,
+        filePrefix,
+        ...(draw.chance() && { report: 'expiry' }),
+      };
     return {
       certificate: draw.pick(certificates),
       dnsName,
+      filePrefix,
       ...(level === 2 && { change: 'renew' }),
       ...((level === 1 || draw.chance(0.75)) && { report: draw.pick(['expiry', 'expiry', 'issuer']) }),
     };

@@ -26,6 +26,7 @@ interface DrainSpec {
   namespace: string;
   app: string;
   barePod: string;
+  replicas: number;
   obstacles: (typeof obstacles)[number][];
 }
 
@@ -34,7 +35,14 @@ const flagNotes = {
   'local-data': 'Evicting a Pod deletes its `emptyDir` volumes, which needs `--delete-emptydir-data`.',
 };
 
-function listDrainObjects({ node, namespace, app, barePod, obstacles: own }: DrainSpec): (Manifest | false)[] {
+function listDrainObjects({
+  node,
+  namespace,
+  app,
+  barePod,
+  replicas,
+  obstacles: own,
+}: DrainSpec): (Manifest | false)[] {
   const pod = { containers: [idleContainer(app)], terminationGracePeriodSeconds: 2 };
   return [
     namespaceManifest(namespace),
@@ -42,14 +50,14 @@ function listDrainObjects({ node, namespace, app, barePod, obstacles: own }: Dra
       app,
       namespace,
       { ...pod, ...(own.includes('local-data') && { volumes: [{ name: 'scratch', emptyDir: {} }] }) },
-      2,
+      replicas,
     ),
     own.includes('bare-pod') && podManifest(barePod, namespace, { ...pod, nodeName: node }),
     own.includes('budget') && {
       apiVersion: 'policy/v1',
       kind: 'PodDisruptionBudget',
       metadata: { name: app, namespace },
-      spec: { minAvailable: 2, selector: { matchLabels: { app } } },
+      spec: { minAvailable: replicas, selector: { matchLabels: { app } } },
     },
   ];
 }
@@ -66,7 +74,7 @@ const createBudgetCheck = (name: string, namespace: string): TaskCheck => ({
   fields: ['metadata.generation'],
 });
 
-function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (TaskCheck | false)[] {
+function listDrainChecks({ node, namespace, app, replicas, obstacles: own }: DrainSpec): (TaskCheck | false)[] {
   const remaining = `pods.filter(p, nodeName(p) == "${node}" && !ownedBy(p, "DaemonSet")).map(p, p.metadata.name)`;
   const ready = 'replicas(object).ready';
   const deployment = deploymentTarget(app, namespace);
@@ -97,7 +105,7 @@ function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (
       weight: 30,
 
       within: 45,
-      conditions: [{ that: `${ready} >= 2`, expect: 'at least 2 ready replicas', found: ready }],
+      conditions: [{ that: `${ready} >= ${replicas}`, expect: `at least ${replicas} ready replicas`, found: ready }],
     },
     hasBudget && {
       ...deployment,
@@ -107,7 +115,7 @@ function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (
       why: 'Deleting Pods directly bypasses the PodDisruptionBudget.',
       weight: 20,
       maxPoints: limitedPoints,
-      always: [{ that: `${ready} >= 2`, expect: 'at least 2 ready replicas', found: ready }],
+      always: [{ that: `${ready} >= ${replicas}`, expect: `at least ${replicas} ready replicas`, found: ready }],
     },
     hasBudget && createBudgetCheck(app, namespace),
     protectObjects(
@@ -121,7 +129,7 @@ function listDrainChecks({ node, namespace, app, obstacles: own }: DrainSpec): (
 }
 
 function solveDrain(
-  { node, otherNode, namespace, app, obstacles: own }: DrainSpec,
+  { node, otherNode, namespace, app, replicas, obstacles: own }: DrainSpec,
   drain: string,
 ): Pick<Subtask, 'inspect' | 'run' | 'verify'> {
   const hasBudget = own.includes('budget');
@@ -130,7 +138,7 @@ function solveDrain(
     withOutput('kubectl get nodes', tableColumns('STATUS')),
     withOutput(`kubectl get pods -n ${namespace} -o wide`, tableColumns('STATUS', 'NODE')),
   );
-  const rollout = showRollout({ app, namespace, replicas: 2 });
+  const rollout = showRollout({ app, namespace, replicas });
   return {
     inspect: script(
       stepComment('See where the Pods run, and where they can go'),
@@ -147,10 +155,10 @@ function solveDrain(
         script(
           stepComment(
             'Add a replica on another node',
-            'The PodDisruptionBudget allows no eviction while only its minimum of 2 replicas runs. Cordon the node first, so that the new Pod starts elsewhere.',
+            `The PodDisruptionBudget allows no eviction while only its minimum of ${replicas} replicas runs. Cordon the node first, so that the new Pod starts elsewhere.`,
           ),
           `kubectl cordon ${node}`,
-          `kubectl scale deployment ${app} -n ${namespace} --replicas=3`,
+          `kubectl scale deployment ${app} -n ${namespace} --replicas=${replicas + 1}`,
           rollout,
         ),
       stepComment(
@@ -185,7 +193,7 @@ function drainNode(spec: DrainSpec): Subtask {
       taughtIn(
         has('budget') ? 'node-maintenance#poddisruptionbudgets' : 'node-maintenance#overview',
         gradedBy(
-          `Ensure that the Deployment ${code(app)} in namespace ${code(namespace)} has at least 2 ready replicas ${has('budget') ? 'at all times' : 'afterward'}.`,
+          `Ensure that the Deployment ${code(app)} in namespace ${code(namespace)} has at least ${spec.replicas} ready replicas ${has('budget') ? 'at all times' : 'afterward'}.`,
           'moved',
           'available',
         ),
@@ -263,6 +271,7 @@ export const drainGoal = defineGoal<DrainSpec>({
       namespace: draw.name(namespaceNames),
       app: draw.name(serverNames),
       barePod: draw.name(clientNames),
+      replicas: draw.fork('replicas').int(2, 4),
       obstacles: level === 3 ? [...simple, 'budget'] : simple,
     };
   },

@@ -34,12 +34,14 @@ interface BackupSpec {
   namespace: string;
   /** etcd listens for clients on a port other than 2379. */
   hasOtherPort: boolean;
+  /** Begins the name of the answer file. */
+  filePrefix: string;
   report?: keyof typeof statusFields;
 }
 
-function reportStatus(path: string, report: keyof typeof statusFields): Subtask {
+function reportStatus(path: string, report: keyof typeof statusFields, fileName: string): Subtask {
   const { subject, key, column } = statusFields[report];
-  const file = `${directory}/${report}.txt`;
+  const file = `${directory}/${fileName}`;
   const save = (snapshot: string, field: number): string =>
     onHost(host, `sudo etcdutl snapshot status ${snapshot} | cut -d, -f${field} | sudo tee ${file}`);
   return {
@@ -51,7 +53,7 @@ function reportStatus(path: string, report: keyof typeof statusFields): Subtask 
         id: 'status',
         kind: 'host',
         needs: ['snapshot'],
-        title: `${report}.txt contains the ${subject} of the snapshot`,
+        title: `${fileName} contains the ${subject} of the snapshot`,
         why: 'Reading the status of a snapshot verifies that the file can be used.',
         weight: 30,
         host,
@@ -146,7 +148,7 @@ const inspectEtcd = (hasOtherPort: boolean): string =>
     ),
   );
 
-function buildBackupTask({ name, namespace, hasOtherPort, report }: BackupSpec): TaskContent {
+function buildBackupTask({ name, namespace, hasOtherPort, filePrefix, report }: BackupSpec): TaskContent {
   const path = `${directory}/${name}.db`;
   const endpoint = `--endpoints https://127.0.0.1:${hasOtherPort ? 2479 : 2379}`;
   const save: Subtask = {
@@ -175,7 +177,7 @@ function buildBackupTask({ name, namespace, hasOtherPort, report }: BackupSpec):
     explanation:
       'etcd requires a client certificate from its own CA. A copy of its live database file is not a snapshot, because it can be inconsistent and has no integrity hash.',
   };
-  return composeTask([save, report && reportStatus(path, report)], {
+  return composeTask([save, report && reportStatus(path, report, `${filePrefix}-${report}.txt`)], {
     profile: 'solo',
     exemptions: [
       { proof: 'verification', scripts: ['snapshot-copy.sh'], reason: 'Only a restore detects the missing checksum.' },
@@ -209,6 +211,7 @@ export const backupGoal = defineGoal<BackupSpec>({
     name: draw.pick(['before-upgrade', 'etcd-snapshot', 'maintenance', 'cluster-state']),
     namespace: draw.name(namespaceNames),
     hasOtherPort: level === 2 && draw.chance(),
+    filePrefix: draw.fork('file').pick(['snapshot', 'backup', 'etcd', 'db', 'status', 'saved']),
     ...((level === 2 || draw.chance(0.3)) && { report: draw.pick(['revision', 'keys']) }),
   }),
   outline: ({ hasOtherPort, report }) => ({

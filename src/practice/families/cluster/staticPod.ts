@@ -20,6 +20,7 @@ interface StaticPodSpec {
   /** The directory on `node`, which may not be the default. */
   directory: string;
   detail: 'port' | 'request' | 'variable';
+  cpu: string;
 }
 
 const defaultDirectory = '/etc/kubernetes/manifests';
@@ -33,39 +34,41 @@ const changedFields =
   `(${container}.map(key, key) + ${originalContainer}.map(key, key)).distinct().filter(key, key != "image" && ` +
   `${container}[?key].orValue("") != ${originalContainer}[?key].orValue("")).map(key, key + " differs")`;
 
-const details: Record<
-  StaticPodSpec['detail'],
-  { text: string; fields: Partial<Container>; that: string; found: string }
-> = {
-  port: {
-    text: 'the container port `80`',
-    fields: { ports: [{ containerPort: 80 }] },
-    that: `containerPorts(${container}).exists(p, p.containerPort == 80)`,
-    found: `containerPorts(${container}).map(p, p.containerPort)`,
-  },
-  request: {
-    text: 'a CPU request of `50m`',
-    fields: { resources: { requests: { cpu: '50m' } } },
-    that: `request(${container}, "cpu") == quantity("50m")`,
-    found: `${container}.?resources.?requests.?cpu.orValue("no CPU request")`,
-  },
-  variable: {
-    text: 'the environment variable `MODE=edge`',
-    fields: { env: [{ name: 'MODE', value: 'edge' }] },
-    that: `env(${container}).filter(e, e.name == "MODE").map(e, e.value).distinct() == ["edge"]`,
-    found: `env(${container}).map(e, e.name + "=" + e.?value.orValue(""))`,
-  },
-};
+const describeDetail = ({
+  detail,
+  cpu,
+}: StaticPodSpec): { text: string; fields: Partial<Container>; that: string; found: string } =>
+  ({
+    port: {
+      text: 'the container port `80`',
+      fields: { ports: [{ containerPort: 80 }] },
+      that: `containerPorts(${container}).exists(p, p.containerPort == 80)`,
+      found: `containerPorts(${container}).map(p, p.containerPort)`,
+    },
+    request: {
+      text: `a CPU request of ${code(cpu)}`,
+      fields: { resources: { requests: { cpu } } },
+      that: `request(${container}, "cpu") == quantity("${cpu}")`,
+      found: `${container}.?resources.?requests.?cpu.orValue("no CPU request")`,
+    },
+    variable: {
+      text: 'the environment variable `MODE=edge`',
+      fields: { env: [{ name: 'MODE', value: 'edge' }] },
+      that: `env(${container}).filter(e, e.name == "MODE").map(e, e.value).distinct() == ["edge"]`,
+      found: `env(${container}).map(e, e.name + "=" + e.?value.orValue(""))`,
+    },
+  })[detail];
 
-const staticManifest = ({ name, image, detail }: StaticPodSpec): Manifest => ({
+const staticManifest = (spec: StaticPodSpec): Manifest => ({
   apiVersion: 'v1',
   kind: 'Pod',
-  metadata: { name },
-  spec: { containers: [{ name, image, ...details[detail].fields }] },
+  metadata: { name: spec.name },
+  spec: { containers: [{ name: spec.name, image: spec.image, ...describeDetail(spec).fields }] },
 });
 
-function listStaticPodChecks({ action, name, node, otherNode, image, detail }: StaticPodSpec): TaskCheck[] {
-  const { text, that, found } = details[detail];
+function listStaticPodChecks(spec: StaticPodSpec): TaskCheck[] {
+  const { action, name, node, otherNode, image } = spec;
+  const { text, that, found } = describeDetail(spec);
   const target = {
     kind: 'converge',
     resource: 'pods',
@@ -122,8 +125,8 @@ const staticPodDocs = kubernetesDocs(
 const showDirectory = (node: string): string => onHost(node, 'sudo grep staticPodPath /var/lib/kubelet/config.yaml');
 
 function createStaticPod(spec: StaticPodSpec): Subtask {
-  const { action, name, node, image, directory, detail } = spec;
-  const { text } = details[detail];
+  const { action, name, node, image, directory } = spec;
+  const { text } = describeDetail(spec);
   const write = (to: string, own = spec): string =>
     script(heredoc(`ssh ${node} sudo tee ${to}/${name}.yaml`, toYaml(staticManifest(own))), 'sleep 25');
   const checks = listStaticPodChecks(spec);
@@ -303,6 +306,7 @@ export const staticPodGoal = defineGoal<StaticPodSpec>({
       directory:
         level === 1 ? defaultDirectory : draw.pick(['/etc/kubelet.d', '/srv/kubelet/static', '/etc/kubernetes/static']),
       detail: draw.pick(['port', 'request', 'variable']),
+      cpu: `${draw.fork('cpu').int(2, 15) * 10}m`,
     };
   },
   outline: ({ action, directory, detail }) => ({

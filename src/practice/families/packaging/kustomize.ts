@@ -133,7 +133,7 @@ function listOverlayChecks(spec: OverlaySpec): TaskCheck[] {
 }
 
 function listOverlayMistakes(
-  { app, features, team }: OverlaySpec,
+  { app, features, team, logLevel }: OverlaySpec,
   write: (own: readonly Feature[], extra?: object) => string,
   apply: string,
 ): Subtask['wrong'] {
@@ -164,7 +164,7 @@ function listOverlayMistakes(
         'replace',
         'You replaced the ConfigMap, which drops its other key.',
         write(features, {
-          configMapGenerator: [{ name: `${app}-settings`, behavior: 'replace', literals: ['LOG_LEVEL=debug'] }],
+          configMapGenerator: [{ name: `${app}-settings`, behavior: 'replace', literals: [`LOG_LEVEL=${logLevel}`] }],
         }),
         apply,
       ),
@@ -337,6 +337,7 @@ export const kustomizeGoal = (action: 'create' | 'extend'): TaskGoal =>
       tag: draw.pick(['1.29', '1.29-alpine']),
       team: draw.name(teamNames),
       limit: draw.pick(['96Mi', '128Mi', '160Mi']),
+      logLevel: draw.fork('logLevel').pick(['debug', 'trace', 'notice', 'warn', 'error', 'fatal']),
     }),
     outline: ({ exists, features, hasPrefix }) => ({
       title: `${exists ? 'Update' : 'Create'} a Kustomize overlay`,

@@ -21,6 +21,7 @@ export interface OverlaySpec {
   tag: string;
   team: string;
   limit: string;
+  logLevel: string;
 }
 
 export interface OverlayFeature {
@@ -47,19 +48,28 @@ const readAll = (objects: string, field: string, key: string): string =>
 const readMemory = (kind: 'limit' | 'request', required: string): string =>
   normalizeQuantity(`${container}.?resources.?${kind}s.?memory.orValue("no ${kind}")`, required);
 
-function describeConfigFeature(app: string): OverlayFeature {
+function describeConfigFeature(app: string, logLevel: string): OverlayFeature {
   return {
-    step: 'Set `LOG_LEVEL` to `debug` in the generated ConfigMap, and keep its other key.',
+    step: `Set \`LOG_LEVEL\` to ${code(logLevel)} in the generated ConfigMap, and keep its other key.`,
     passage: 'kustomize#other-fields',
-    fields: { configMapGenerator: [{ name: `${app}-settings`, behavior: 'merge', literals: ['LOG_LEVEL=debug'] }] },
+    fields: {
+      configMapGenerator: [{ name: `${app}-settings`, behavior: 'merge', literals: [`LOG_LEVEL=${logLevel}`] }],
+    },
     actual: `maps.filter(m, m.metadata.name == ${container}.envFrom[0].configMapRef.name).map(m, ["LOG_LEVEL", "REGION"].map(k, k + "=" + m.data[?k].orValue("(not set)"))).flatten()`,
-    expected: ['LOG_LEVEL=debug', 'REGION=west'],
-    expect: 'LOG_LEVEL=debug and REGION=west in the ConfigMap that the Pods use',
+    expected: [`LOG_LEVEL=${logLevel}`, 'REGION=west'],
+    expect: `LOG_LEVEL=${logLevel} and REGION=west in the ConfigMap that the Pods use`,
     note: 'A `configMapGenerator` with the same name and `behavior: merge` overrides single keys of the base. Memorize `behavior`, because kubernetes.io has no example.',
   };
 }
 
-export function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpec): Record<Feature, OverlayFeature> {
+export function describeFeatures({
+  app,
+  replicas,
+  tag,
+  team,
+  limit,
+  logLevel,
+}: OverlaySpec): Record<Feature, OverlayFeature> {
   return {
     replicas: {
       step: `Run ${replicas} replicas.`,
@@ -115,7 +125,7 @@ export function describeFeatures({ app, replicas, tag, team, limit }: OverlaySpe
       expect: 'a Service of type NodePort',
       note: 'An entry in `patches` changes the type of the Service.',
     },
-    config: describeConfigFeature(app),
+    config: describeConfigFeature(app, logLevel),
   };
 }
 

@@ -19,11 +19,13 @@ interface SelectSpec {
   team: string;
   criterion: Criterion;
   node: string;
+  /** The label of the criterion `values`, and the values that match. */
+  environment: { key: string; values: string[] };
   pods: { name: string; isInTeam: boolean; matches: boolean; isElsewhere: boolean }[];
 }
 
 function createPod(
-  { namespaces, team, criterion, node }: SelectSpec,
+  { namespaces, team, criterion, node, environment }: SelectSpec,
   pod: SelectSpec['pods'][number],
   i: number,
 ): Manifest {
@@ -34,7 +36,8 @@ function createPod(
     resources: has('qos') ? { limits } : { limits, requests: { cpu: '10m' } },
   };
   const sidecar = { ...idleContainer('agent'), image: pod.matches ? 'busybox:1.37' : 'busybox:1.36' };
-  const otherEnvironment = i % 2 ? 'staging' : 'test';
+  const [odd = '', even = ''] = environment.values;
+  const otherEnvironment = i % 2 ? odd : even;
   return podManifest(
     pod.name,
     namespaces[pod.isElsewhere ? 1 : 0],
@@ -45,13 +48,13 @@ function createPod(
     },
     {
       team: pod.isInTeam ? team : 'shared',
-      env: has('values') ? otherEnvironment : 'prod',
+      [environment.key]: has('values') ? otherEnvironment : 'prod',
       ...(!has('no-label') && { owner: i % 2 ? 'ops' : 'dev' }),
     },
   );
 }
 
-function describeCriterion({ criterion, node }: SelectSpec): {
+function describeCriterion({ criterion, node, environment: { key, values } }: SelectSpec): {
   text: string;
   labels?: string;
   fields?: string;
@@ -61,8 +64,8 @@ function describeCriterion({ criterion, node }: SelectSpec): {
 } {
   return {
     values: {
-      text: 'whose label `env` is `staging` or `test`',
-      labels: 'env in (staging,test)',
+      text: `whose label ${code(key)} is ${values.map(code).join(' or ')}`,
+      labels: `${key} in (${values.join(',')})`,
       note: 'The set-based selector `KEY in (A,B)` matches either value, and a comma joins requirements with AND.',
     },
     'no-label': {
@@ -114,7 +117,7 @@ function inspectTeam(spec: SelectSpec): string {
   const { column } = describeCriterion(spec);
   const custom = `-o custom-columns='NAME:.metadata.name,VALUE:${column}'`;
   const [flags, header] = {
-    values: [' -L env', 'ENV'],
+    values: [` -L ${spec.environment.key}`, spec.environment.key.toUpperCase()],
     'no-label': [' -L owner', 'OWNER'],
     node: [' -o wide', 'NODE'],
     phase: ['', 'STATUS'],
@@ -224,6 +227,10 @@ export const selectGoal = defineGoal<SelectSpec>({
       team: draw.name(teamNames),
       criterion: draw.pick(criteria[level]),
       node: draw.pick(['node01', 'node02']),
+      environment: {
+        key: draw.fork('label').pick(['env', 'environment', 'stage', 'track']),
+        values: draw.fork('values').sample(['staging', 'test', 'dev', 'qa', 'preview', 'demo'], 2),
+      },
       pods: [...roles, ...draw.sample([match, match], draw.int(0, 2))].map((role) => ({
         ...role,
         name: draw.name(clientNames),

@@ -34,6 +34,8 @@ interface SharingSpec {
   /** The namespaces from which the Gateway must accept routes. Undefined if it already accepts the route. */
   access: 'all' | 'labeled' | undefined;
   references: Reference[];
+  /** The label of the namespaces whose routes the Gateway accepts. */
+  accessLabel: [key: string, value: string];
 }
 
 interface Obstacle {
@@ -48,15 +50,13 @@ interface Obstacle {
 
 const gatewayNamespace = 'gateways';
 const secretNamespace = 'certificates';
-const labelKey = 'gateway-access';
-const labelValue = 'granted';
 
 const listenerOf = ({ secret }: Site, namespaces: Fields): Listener => ({
   ...(secret ? httpsListener(secret, secretNamespace) : httpListener),
   allowedRoutes: { namespaces },
 });
 
-function describeAccess(site: Site, isLabeled: boolean): Obstacle {
+function describeAccess(site: Site, isLabeled: boolean, [labelKey, labelValue]: SharingSpec['accessLabel']): Obstacle {
   const label = `${labelKey}=${labelValue}`;
   const allow = (namespaces: Fields): string =>
     `kubectl patch gateway ${site.parent.name} -n ${gatewayNamespace} --type=json \\\n  -p ` +
@@ -237,10 +237,15 @@ export const crossNamespaceGoal = defineGoal<SharingSpec>({
         from: { kind: 'Gateway', namespace: gatewayNamespace },
         to: { kind: 'Secret', namespace: secretNamespace, name: drawn.secret },
       });
+    const label = draw.fork('label');
     return {
       site: { ...drawn, rules, parent: { name: 'shared-gw', namespace: gatewayNamespace } },
       access: obstacles.includes('access') ? draw.pick(['all', 'labeled']) : undefined,
       references,
+      accessLabel: [
+        label.pick(['gateway-access', 'routing', 'public-routes', 'edge-access', 'exposure']),
+        label.pick(['granted', 'allowed', 'enabled', 'approved', 'permitted']),
+      ],
     };
   },
   outline: ({ access, references }) => ({
@@ -253,7 +258,7 @@ export const crossNamespaceGoal = defineGoal<SharingSpec>({
     const { site, access, references } = spec;
     const { name, namespace, host, secret, parent, rules } = site;
     const obstacles = presentItems([
-      access && describeAccess(site, access === 'labeled'),
+      access && describeAccess(site, access === 'labeled', spec.accessLabel),
       ...references.map(describeGrant),
     ]);
     const notes = paragraph(...obstacles.map(({ note }) => note));

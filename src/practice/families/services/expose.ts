@@ -26,7 +26,6 @@ import {
   exposeDeployment,
   type Feature,
   inspectPorts,
-  metricsPort,
   type ServiceType,
   verifyService,
 } from './exposeSolution.ts';
@@ -34,7 +33,6 @@ import { drawServer, protectObject, type Server, serviceDocs, serviceTarget } fr
 
 const targetOf = ({ name, namespace }: Server) => serviceTarget(name, namespace);
 const portFields = (port: Partial<ServicePort>): Fields => ({ spec: { ports: [{ name: 'http', ...port }] } });
-const mainPort = 'object.spec.ports.filter(p, p.port == 80)[0]';
 const allPorts = 'object.spec.ports.map(p, string(p.port) + "/" + p.protocol)';
 
 const forbidOtherPorts = (spec: ExposureSpec): TaskCheck =>
@@ -59,12 +57,14 @@ const extraPortScript = (spec: ExposureSpec, fields: Fields): TaskScript =>
     applyFields(manifestOf(spec), fields, portFields({ name: 'extra', port: 81 })),
   );
 
+/** The ID is the same for all port numbers, because saved results name the checks that a retest must have. */
 const createRequestCheck = (
   { name, namespace }: Server,
+  id: 'port-80' | 'port-9100',
   port: number,
   body: string,
 ): TaskCheck & { kind: 'probe' } => ({
-  id: `port-${port}`,
+  id,
   kind: 'probe',
   title: `The Service responds on port ${port}`,
   why: 'A Service forwards connections only to the target port of the ready Pods that its selector matches.',
@@ -74,35 +74,36 @@ const createRequestCheck = (
 });
 
 function requireMetricsPort(spec: ExposureSpec): Requirement {
+  const { name, port, podPort } = spec.metrics;
   const why = 'When a Service has several ports, each of them needs a `name`.';
-  const fields = (targetPort: number): Fields => portFields({ name: 'metrics', port: 9100, targetPort });
+  const fields = (targetPort: number): Fields => portFields({ name, port, targetPort });
   const named = expectValue(
-    'object.spec.ports.filter(p, p.port == 9100).map(p, p.name)',
-    ['metrics'],
-    'port 9100 named metrics',
+    `object.spec.ports.filter(p, p.port == ${port}).map(p, p.name)`,
+    [name],
+    `port ${port} named ${name}`,
   );
   return {
     id: 'metrics',
-    step: 'Add the port `9100`, named `metrics`, and forward it to the port of the container `metrics`.',
+    step: `Add the port ${code(port)}, named ${code(name)}, and forward it to the port of the container ${code(name)}.`,
     explanation: why,
     checks: [
-      { ...createRequestCheck(spec, 9100, 'metrics'), needs: ['endpoints'] },
+      { ...createRequestCheck(spec, 'port-9100', port, name), needs: ['endpoints'] },
       { ...objectCheck(targetOf(spec), 'metrics', 'The second port is named', why, named), weight: 8 },
     ],
-    fields: fields(metricsPort),
+    fields: fields(podPort),
     mistake: {
-      comment: 'You forwarded the metrics port to the same port number, on which no container listens.',
-      fields: fields(9100),
+      comment: 'You forwarded the second port to the same port number, on which no container listens.',
+      fields: fields(port),
     },
   };
 }
 
 function requirePortFeature(spec: ExposureSpec, feature: 'port-name' | 'node-port'): Requirement {
-  const { podPort, nodePort } = spec;
+  const { port, podPort, nodePort } = spec;
   const [step, title, why, field, value, wrong, comment] =
     feature === 'port-name'
       ? ([
-          'For port `80`, refer to the container port by name instead of by number.',
+          `For port ${code(port)}, refer to the container port by name instead of by number.`,
           'The target port is a name',
           'A `targetPort` that is a name keeps working when the number of the container port changes.',
           'targetPort',
@@ -111,7 +112,7 @@ function requirePortFeature(spec: ExposureSpec, feature: 'port-name' | 'node-por
           'You referred to the container port by its number instead of its name.',
         ] as const)
       : ([
-          `Make port \`80\` of the Service available on port ${code(nodePort)} of every node.`,
+          `Make port ${code(spec.port)} of the Service available on port ${code(nodePort)} of every node.`,
           'The Service has the required node port',
           'Without `nodePort`, the API server picks a free port between 30000 and 32767.',
           'nodePort',
@@ -125,7 +126,13 @@ function requirePortFeature(spec: ExposureSpec, feature: 'port-name' | 'node-por
     passage: feature === 'node-port' ? 'services#nodeport-services' : 'services#overview',
     title,
     why,
-    conditions: [expectValue(`string(${mainPort}.${field})`, String(value), `${field}: ${value}`)],
+    conditions: [
+      expectValue(
+        `string(object.spec.ports.filter(p, p.port == ${port})[0].${field})`,
+        String(value),
+        `${field}: ${value}`,
+      ),
+    ],
     fields: portFields({ [field]: value }),
     mistake: { comment, fields: portFields({ [field]: wrong }) },
   });
@@ -188,7 +195,7 @@ const requireFeatures = (spec: ExposureSpec): Requirement[] =>
     const requirement = requireFeature(spec, feature);
     if (feature !== 'node-port' && feature !== 'source-ip') return requirement;
 
-    const lacksPort = feature === 'node-port' ? ` || !("80/TCP" in ${allPorts})` : '';
+    const lacksPort = feature === 'node-port' ? ` || !("${spec.port}/TCP" in ${allPorts})` : '';
     const waiting = { needs: ['type'], waitsWhile: `object.spec.type == "ClusterIP"${lacksPort}` };
     return { ...requirement, checks: presentItems(requirement.checks).map((check) => ({ ...check, ...waiting })) };
   });
@@ -207,7 +214,7 @@ function requireType(spec: ExposureSpec, step: string): Requirement {
     why,
     expectValue('object.spec.type', type, `the type ${type}`),
     { that: 'object.spec.clusterIP != "None"', expect: 'a cluster IP' },
-    { that: `"80/TCP" in ${allPorts}`, expect: 'the port 80/TCP', found: allPorts },
+    { that: `"${spec.port}/TCP" in ${allPorts}`, expect: `the port ${spec.port}/TCP`, found: allPorts },
   );
   return { id: 'type', step, explanation: why, checks: [check], fields: { spec: { type } } };
 }
@@ -240,10 +247,27 @@ const createEndpointCheck = ({ name, namespace }: Server): TaskCheck => ({
   ],
 });
 
+/** No two of these ports are equal, and none is among `containerPorts`. */
+const drawPorts = (draw: TaskDraw): Pick<ExposureSpec, 'port' | 'metrics'> => ({
+  port: draw.pick([80, 81, 88, 8081, 8090, 8180, 9080]),
+  metrics: {
+    name: draw.pick(['metrics', 'stats', 'telemetry', 'monitor', 'admin']),
+    port: draw.int(910, 919) * 10,
+    podPort: draw.int(9201, 9299),
+  },
+});
+
 function drawExposure(draw: TaskDraw, type: ServiceType, count: number): ExposureSpec {
   const pool: Feature[] = ['port-name', 'metrics', 'affinity', type === 'ClusterIP' ? 'node-local' : 'source-ip'];
   const features: Feature[] = [...(type === 'NodePort' ? (['node-port'] as const) : []), ...draw.sample(pool, count)];
-  return { ...drawServer(draw), type, nodePort: draw.int(301, 326) * 100 + 80, features, hasLookalike: count > 0 };
+  return {
+    ...drawServer(draw),
+    ...drawPorts(draw.fork('ports')),
+    type,
+    nodePort: draw.int(301, 326) * 100 + 80,
+    features,
+    hasLookalike: count > 0,
+  };
 }
 
 const outlineExposure = (title: string, { type, features }: ExposureSpec): TaskOutline => ({
@@ -272,8 +296,8 @@ function listExposureMistakes(spec: ExposureSpec, fields: Fields): TaskScript[] 
   return [
     taskScript(
       'target-port',
-      'You forwarded to port 80, on which no container listens.',
-      applyFields(complete, portFields({ targetPort: 80 })),
+      `You forwarded to port ${spec.port}, on which no container listens.`,
+      applyFields(complete, portFields({ targetPort: spec.port })),
     ),
     spec.hasLookalike
       ? taskScript(
@@ -301,7 +325,7 @@ export const exposeGoal = (type: ServiceType): TaskGoal =>
         [
           requireType(
             spec,
-            `Select the current and future Pods of the Deployment ${code(name)}, and no others. Use the type ${code(type)}, and forward port \`80\` to the port of the container ${code(name)}.`,
+            `Select the current and future Pods of the Deployment ${code(name)}, and no others. Use the type ${code(type)}, and forward port ${code(spec.port)} to the port of the container ${code(name)}.`,
           ),
           ...requireFeatures(spec),
         ],
@@ -336,7 +360,7 @@ export const exposeGoal = (type: ServiceType): TaskGoal =>
           ),
         ],
         checks: [
-          { ...createRequestCheck(spec, 80, name), items: [1] },
+          { ...createRequestCheck(spec, 'port-80', spec.port, name), items: [1] },
           { ...createEndpointCheck(spec), items: [1] },
           forbidOtherPorts(spec),
           protectObjects(
@@ -387,16 +411,16 @@ export const changeGoal = defineGoal<ExposureSpec>({
       verify: verifyService(spec),
       setup: [...listObjects(spec), manifestOf(spec)],
       context: [
-        `The Service ${code(name)} in namespace ${code(namespace)} exposes the Deployment ${code(name)} on port \`80\`, but only inside the cluster.`,
+        `The Service ${code(name)} in namespace ${code(namespace)} exposes the Deployment ${code(name)} on port ${code(spec.port)}, but only inside the cluster.`,
       ],
       lead: 'Update the Service:',
       constraints: [
-        'Do not break port `80`, or add other ports.',
+        `Do not break port ${code(spec.port)}, or add other ports.`,
         'Do not recreate the Service, and do not modify the Deployment.',
       ],
       hints: [`${code(`kubectl edit service ${name} -n ${namespace}`)} changes the Service and keeps its cluster IP.`],
       checks: [
-        { ...createRequestCheck(spec, 80, name), kept: true, weight: 10, maxPoints: defeatedPoints },
+        { ...createRequestCheck(spec, 'port-80', spec.port, name), kept: true, weight: 10, maxPoints: defeatedPoints },
         forbidOtherPorts(spec),
         {
           id: 'same-service',
@@ -418,8 +442,8 @@ export const changeGoal = defineGoal<ExposureSpec>({
         ),
         taskScript(
           'target-port',
-          'You also changed the target port to 80, on which no container listens.',
-          applyFields(manifestOf(spec), task.fields, portFields({ targetPort: 80 })),
+          `You also changed the target port to ${spec.port}, on which no container listens.`,
+          applyFields(manifestOf(spec), task.fields, portFields({ targetPort: spec.port })),
         ),
         extraPortScript(spec, task.fields),
         proofScript(

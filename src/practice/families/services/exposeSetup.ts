@@ -8,15 +8,15 @@ import {
   serviceManifest,
 } from '../manifests.ts';
 import { presentItems } from '../text.ts';
-import { type ExposureSpec, metricsPort } from './exposeSolution.ts';
+import type { ExposureSpec } from './exposeSolution.ts';
 import type { Server } from './server.ts';
 
 const selectorOf = ({ name }: Server) => ({ app: name, track: 'stable' });
 
 export function listObjects(spec: ExposureSpec): Manifest[] {
-  const { name, namespace, podPort, features, hasLookalike } = spec;
+  const { name, namespace, podPort, metrics, features, hasLookalike } = spec;
   const main = { ...echoContainer(name, podPort), ports: [{ name: 'web', containerPort: podPort }] };
-  const containers = presentItems([main, features.includes('metrics') && echoContainer('metrics', metricsPort)]);
+  const containers = presentItems([main, features.includes('metrics') && echoContainer(metrics.name, metrics.podPort)]);
   const deployment = deploymentManifest(name, namespace, { containers }, 2);
   const labels = selectorOf(spec);
   return presentItems([
@@ -37,5 +37,5 @@ export function listObjects(spec: ExposureSpec): Manifest[] {
 export const manifestOf = (spec: ExposureSpec): Manifest =>
   serviceManifest(spec.name, spec.namespace, {
     selector: selectorOf(spec),
-    ports: [{ name: 'http', port: 80, targetPort: spec.podPort }],
+    ports: [{ name: 'http', port: spec.port, targetPort: spec.podPort }],
   });

@@ -9,13 +9,14 @@ export type Feature = 'port-name' | 'metrics' | 'affinity' | 'node-port' | 'sour
 
 export interface ExposureSpec extends Server {
   type: ServiceType;
+  port: number;
   nodePort: number;
+  /** The second container, and the port of the Service that has its name. */
+  metrics: { name: string; port: number; podPort: number };
   features: Feature[];
   /** Another Pod has the same `app` label, so the selector needs both labels of the Deployment. */
   hasLookalike: boolean;
 }
-
-export const metricsPort = 9102;
 
 const notes: Partial<Record<Feature, string>> = {
   metrics: 'When a Service has several ports, each needs a name.',
@@ -25,24 +26,25 @@ const notes: Partial<Record<Feature, string>> = {
   'node-local': "With `internalTrafficPolicy: Local`, only Pods on the client's node get its traffic.",
 };
 
-export const inspectPorts = ({ name, namespace }: Server): string =>
+export const inspectPorts = ({ name, namespace, metrics }: ExposureSpec): string =>
   script(
     stepComment('Look up the ports of the containers'),
-    withOutput(`kubectl describe deployment ${name} -n ${namespace}`, `^ +(?:${name}|metrics):$`, '^ +Port:'),
+    withOutput(`kubectl describe deployment ${name} -n ${namespace}`, `^ +(?:${name}|${metrics.name}):$`, '^ +Port:'),
   );
 
 /** Edits the Service to add `features`, and its type if `setsType`. */
 export function editService(spec: ExposureSpec, features: readonly Feature[], setsType = false): string {
+  const { metrics } = spec;
   const has = (feature: Feature): boolean => features.includes(feature);
   const main = {
-    port: 80,
+    port: spec.port,
     ...(has('metrics') && { name: 'http' }),
     ...(has('port-name') && { targetPort: 'web' }),
     ...(has('node-port') && { nodePort: spec.nodePort }),
   };
   const fields = {
     ...(setsType && { type: spec.type }),
-    ports: [main, ...(has('metrics') ? [{ name: 'metrics', port: 9100, targetPort: metricsPort }] : [])],
+    ports: [main, ...(has('metrics') ? [{ name: metrics.name, port: metrics.port, targetPort: metrics.podPort }] : [])],
     ...(has('affinity') && { sessionAffinity: 'ClientIP' }),
     ...(has('source-ip') && { externalTrafficPolicy: 'Local' }),
     ...(has('node-local') && { internalTrafficPolicy: 'Local' }),
@@ -68,20 +70,20 @@ export function exposeDeployment(spec: ExposureSpec): string {
         isSticky && notes.affinity,
       ),
     ),
-    `kubectl expose deployment ${name} -n ${namespace} --type=${type} --port=80 --target-port=${features.includes('port-name') ? 'web' : podPort}${isSticky ? ' --session-affinity=ClientIP' : ''}`,
+    `kubectl expose deployment ${name} -n ${namespace} --type=${type} --port=${spec.port} --target-port=${features.includes('port-name') ? 'web' : podPort}${isSticky ? ' --session-affinity=ClientIP' : ''}`,
     edited.length > 0 && editService(spec, edited),
   );
 }
 
-export function verifyService({ name, namespace, type, nodePort, features }: ExposureSpec): string {
+export function verifyService({ name, namespace, type, port, nodePort, metrics, features }: ExposureSpec): string {
   const service = `service ${name} -n ${namespace}`;
   const requests: Record<ServiceType, string> = {
-    ClusterIP: runInTestPod(namespace, `wget -qO- ${name}`, `^${name}$`),
+    ClusterIP: runInTestPod(namespace, `wget -qO- ${name}:${port}`, `^${name}$`),
     NodePort: `curl -sS controlplane:${nodePort}`,
     LoadBalancer: script(
       withOutput(`kubectl get ${service}`, tableColumns('TYPE', 'EXTERNAL-IP')),
       `address=$(kubectl get ${service} -o jsonpath='{.status.loadBalancer.ingress[0].ip}')`,
-      'curl -sS $address',
+      `curl -sS $address:${port}`,
     ),
   };
   return script(
@@ -101,6 +103,6 @@ export function verifyService({ name, namespace, type, nodePort, features }: Exp
     ),
     features.includes('affinity') && `kubectl get ${service} -o jsonpath='{.spec.sessionAffinityConfig}'`,
     requests[type],
-    features.includes('metrics') && runInTestPod(namespace, `wget -qO- ${name}:9100`, '^metrics$'),
+    features.includes('metrics') && runInTestPod(namespace, `wget -qO- ${name}:${metrics.port}`, `^${metrics.name}$`),
   );
 }

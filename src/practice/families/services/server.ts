@@ -27,7 +27,7 @@ export const serviceTarget = (name: string, namespace: string): NamedTarget => (
   name,
 });
 
-/** Grades "Do not modify" for one object, which must not be recreated either. */
+/** Grades "Do not modify" for one object. */
 export const protectObject = (target: NamedTarget, kind: string): TaskCheck =>
   protectObjects(`The ${kind} is unchanged`, 'Changing it can interrupt the application.', 8, {
     ...target,

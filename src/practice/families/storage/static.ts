@@ -45,14 +45,13 @@ interface StaticSpec extends StorageApp {
   type: 'hostPath' | 'local' | 'nfs';
   path: string;
   node: string;
+  nfsServer: string;
   isMounted: boolean;
   /** An existing volume that fits the PVC better than the new one. */
   rival: string | undefined;
 }
 
-const nfsServer = '10.40.0.5';
-
-function volumeOf({ app, claim, type, path, node }: StaticSpec): Volume {
+function volumeOf({ app, claim, type, path, node, nfsServer }: StaticSpec): Volume {
   const matchExpressions = [{ key: 'kubernetes.io/hostname', operator: 'In', values: [node] }];
   const sources = {
     hostPath: { hostPath: { path } },
@@ -71,7 +70,7 @@ function volumeOf({ app, claim, type, path, node }: StaticSpec): Volume {
 const modeEffects: Partial<Record<AccessMode, string>> = { ReadWriteMany: 'read-write', ReadOnlyMany: 'read-only' };
 
 function describeStaticTask(spec: StaticSpec) {
-  const { claim, type, path, node, isMounted, rival } = spec;
+  const { claim, type, path, node, nfsServer, isMounted, rival } = spec;
   const volume = volumeOf(spec);
   const sources = {
     hostPath: `the \`hostPath\` ${code(path)}`,
@@ -125,8 +124,8 @@ function createVolumeCheck(spec: StaticSpec): TaskCheck {
     conditions: presentItems<CheckCondition>([
       { that: `${actualPath} in ["${path}", "${path}/"]`, expect: `the ${type} path ${path}` },
       type === 'nfs' && {
-        that: `object.spec.?nfs.?server.orValue("none") == "${nfsServer}"`,
-        expect: `the server ${nfsServer}`,
+        that: `object.spec.?nfs.?server.orValue("none") == "${spec.nfsServer}"`,
+        expect: `the server ${spec.nfsServer}`,
       },
       { that: 'object.spec.volumeMode == "Filesystem"', expect: 'a volume with a file system' },
       mode !== 'ReadOnlyMany' &&
@@ -241,6 +240,7 @@ export const staticGoal = defineGoal<StaticSpec>({
       type,
       path: `${type === 'nfs' ? '/exports' : '/mnt'}/${app.app}`,
       node: draw.pick(['node01', 'node02']),
+      nfsServer: `10.40.0.${draw.fork('server').int(5, 99)}`,
       isMounted: level > 1 && type !== 'nfs',
       rival: level === 3 ? `pv-${draw.name(neutralNames)}` : undefined,
     };

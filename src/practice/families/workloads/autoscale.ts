@@ -43,6 +43,7 @@ interface AutoscaleSpec extends TaskApp {
   percent: number;
   direction: 'scaleDown' | 'scaleUp';
   seconds: number;
+  podsPerMinute: number;
   behaviors: ('window' | 'policy')[];
   lacksRequest: boolean;
 }
@@ -119,7 +120,7 @@ function requireMetric(spec: AutoscaleSpec): Requirement {
 }
 
 function requireBehavior(spec: AutoscaleSpec, behavior: 'window' | 'policy'): Requirement {
-  const { direction, seconds } = spec;
+  const { direction, seconds, podsPerMinute: rate } = spec;
   const path = `spec.behavior.${direction}`;
   const word = direction === 'scaleUp' ? 'up' : 'down';
   if (behavior === 'window')
@@ -131,21 +132,21 @@ function requireBehavior(spec: AutoscaleSpec, behavior: 'window' | 'policy'): Re
       why: 'A stabilization window keeps a short change in load from changing the number of replicas.',
     });
 
-  const policy = (type: string): Fields => fieldsAt(`${path}.policies`, [{ type, value: 2, periodSeconds: 60 }]);
+  const policy = (type: string): Fields => fieldsAt(`${path}.policies`, [{ type, value: rate, periodSeconds: 60 }]);
   const policies = `object.${path}.policies`;
-  const isRequired = 'p.type == "Pods" && [p.value, p.periodSeconds] in [[2, 60], [1, 30]]';
-  const isNotStricter = 'p.type != "Pods" || p.periodSeconds <= 30 * p.value';
-  const isWithinLimit = 'p.type == "Pods" && p.value <= 2 && p.periodSeconds >= 30 * p.value';
+  const isRequired = `p.type == "Pods" && p.value <= ${rate} && p.periodSeconds * ${rate} == 60 * p.value`;
+  const isNotStricter = `p.type != "Pods" || p.periodSeconds * ${rate} <= 60 * p.value`;
+  const isWithinLimit = `p.type == "Pods" && p.value <= ${rate} && p.periodSeconds * ${rate} >= 60 * p.value`;
   return requireFields(targetOf(spec), {
     id: 'policy',
-    step: `Limit scaling ${word} to 2 Pods per minute.`,
+    step: `Limit scaling ${word} to ${rate} Pods per minute.`,
     hint: `Set ${code(`${path}.policies`)}.`,
     title: `The rate of scaling ${word} is limited`,
     why: 'A policy limits the change per period. Of several policies, the most permissive applies unless `selectPolicy` is Min.',
     conditions: [
       {
         that: `${policies}.exists(p, ${isRequired}) && ${policies}.all(p, object.${path}.selectPolicy == "Min" ? ${isNotStricter} : ${isWithinLimit})`,
-        expect: 'a limit of 2 Pods per 60 s',
+        expect: `a limit of ${rate} Pods per 60 s`,
         found: `${policies}.map(p, string(p.value) + " " + p.type + " per " + string(p.periodSeconds) + " s").join(", ") + " (selectPolicy: " + object.${path}.selectPolicy + ")"`,
       },
     ],
@@ -160,11 +161,6 @@ function requireBehavior(spec: AutoscaleSpec, behavior: 'window' | 'policy'): Re
 const patchBehavior = ({ app, namespace, direction }: AutoscaleSpec, rules: Fields): string =>
   `kubectl patch hpa ${app} -n ${namespace} --type=merge -p '${JSON.stringify(fieldsAt(`spec.behavior.${direction}`, rules))}'`;
 
-const twoPolicies = [
-  { type: 'Pods', value: 2, periodSeconds: 60 },
-  { type: 'Percent', value: 100, periodSeconds: 15 },
-];
-
 function listSelectPolicyScripts(spec: AutoscaleSpec, solution: string): Pick<Subtask, 'also' | 'wrong'> {
   const select = (selectPolicy: string, comment: string, policies?: Fields[]): TaskScript =>
     taskScript(
@@ -174,6 +170,10 @@ function listSelectPolicyScripts(spec: AutoscaleSpec, solution: string): Pick<Su
       patchBehavior(spec, { selectPolicy, policies }),
     );
   const hasPolicy = spec.behaviors.includes('policy');
+  const twoPolicies = [
+    { type: 'Pods', value: spec.podsPerMinute, periodSeconds: 60 },
+    { type: 'Percent', value: 100, periodSeconds: 15 },
+  ];
   return {
     also: [hasPolicy && select('Min', 'Adds a second policy, and selects the stricter one.', twoPolicies)],
     wrong: [
@@ -306,6 +306,7 @@ export const autoscaleGoal = defineGoal<AutoscaleSpec>({
     percent: draw.pick([50, 60, 70, 75]),
     direction: draw.pick(['scaleDown', 'scaleDown', 'scaleUp']),
     seconds: draw.pick([30, 45, 120]),
+    podsPerMinute: draw.fork('rate').int(2, 6),
     behaviors: draw.sample(['window', 'policy'], level - 1),
     lacksRequest: level === 3 || (level === 2 && draw.chance(0.3)),
   }),

@@ -333,7 +333,8 @@ export const configureGoal = (kind: Kind): TaskGoal =>
   defineGoal<ConfigurationSpec>({
     id: kind.toLowerCase(),
     draw(draw, level) {
-      const [first, second] = kind === 'Secret' ? ['PASSWORD', 'USERNAME'] : ['THEME', 'REGION'];
+      const setting = draw.fork('key').pick(['THEME', 'LAYOUT', 'PROFILE', 'CHANNEL', 'BANNER', 'TENANT']);
+      const [first, second] = kind === 'Secret' ? ['PASSWORD', 'USERNAME'] : [setting, 'REGION'];
       const usages: Usage[] = [draw.pick(['variable', 'all-variables']), draw.pick(['directory', 'single-file'])];
       return {
         ...drawTaskApp(draw),

@@ -23,10 +23,10 @@ import {
   onDeleteSetting,
   parallelPodsSetting,
 } from './controls.ts';
-import { type CreationSpec, type Extra, verifyWorkload, writeWorkload } from './createSolution.ts';
+import { type CreationSpec, type CreationValues, type Extra, verifyWorkload, writeWorkload } from './createSolution.ts';
 import { createRunningCheck, type WorkloadKind as Kind } from './running.ts';
 
-const toolsContainer = { name: 'tools', image: 'busybox:1.36', command: ['sleep', 'infinity'] };
+const createIdleBusybox = (name: string) => ({ name, image: 'busybox:1.36', command: ['sleep', 'infinity'] });
 
 interface KindFacts {
   group: string;
@@ -102,6 +102,15 @@ function drawExtras(draw: TaskDraw, kind: Kind, level: TaskLevel): Extra[] {
   return kind === 'DaemonSet' && draw.chance(0.7) ? [...extras.slice(1), 'control-plane'] : extras;
 }
 
+const drawValues = (draw: TaskDraw): CreationValues => ({
+  variable: draw.pick(['WORKERS', 'THREADS', 'POOL_SIZE', 'MAX_CLIENTS', 'RETRIES', 'BATCH_SIZE']),
+  value: draw.int(2, 32),
+  nodeVariable: draw.pick(['NODE_NAME', 'MY_NODE', 'HOST_NODE', 'POD_NODE', 'K8S_NODE', 'CURRENT_NODE']),
+  portName: draw.pick(['http', 'web', 'www', 'site', 'main', 'public']),
+  secondContainer: draw.pick(['tools', 'helper', 'toolbox', 'shell', 'agent', 'utils']),
+  seconds: draw.int(2, 9),
+});
+
 function requireAllNodes(spec: CreationSpec): Requirement {
   const { pod } = kinds[spec.kind];
   const key = 'node-role.kubernetes.io/control-plane';
@@ -121,7 +130,7 @@ function requireAllNodes(spec: CreationSpec): Requirement {
 }
 
 function requireExtra(spec: CreationSpec, extra: Extra): Requirement {
-  const { app, kind } = spec;
+  const { app, kind, variable, value, nodeVariable, portName, secondContainer } = spec;
   const { pod } = kinds[kind];
   const named = (container: string): string => `object.${pod}.containers.filter(c, c.name == "${container}")[0]`;
 
@@ -130,7 +139,7 @@ function requireExtra(spec: CreationSpec, extra: Extra): Requirement {
   const inMain = (fields: Fields): Fields => fieldsAt(pod, { containers: [{ name: app, ...fields }] });
 
   // The last entry of a name takes effect.
-  const variable = (key: string): string => `${main}.env.filter(e, e.name == "${key}").reverse()[0]`;
+  const entryOf = (key: string): string => `${main}.env.filter(e, e.name == "${key}").reverse()[0]`;
   const ports = `${main}.ports.map(p, p.?name.orValue("") + " " + string(p.containerPort) + "/" + p.protocol)`;
   const describe = (step: string, title: string, why: string, fields: Fields, ...conditions: CheckCondition[]) =>
     requireFields(targetOf(spec), {
@@ -145,40 +154,40 @@ function requireExtra(spec: CreationSpec, extra: Extra): Requirement {
   switch (extra) {
     case 'variable':
       return describe(
-        `Set the environment variable \`WORKERS\` to the literal value \`4\` in the container ${code(app)}.`,
-        'WORKERS is set',
+        `Set the environment variable ${code(variable)} to the literal value ${code(value)} in the container ${code(app)}.`,
+        `${variable} is set`,
         'The values in `env` are strings, so a number needs quotes. If a name is repeated, its last value applies.',
-        inMain({ env: [{ name: 'WORKERS', value: '4' }] }),
-        expectValue(`${variable('WORKERS')}.value`, '4', 'WORKERS=4'),
+        inMain({ env: [{ name: variable, value: String(value) }] }),
+        expectValue(`${entryOf(variable)}.value`, String(value), `${variable}=${value}`),
       );
     case 'downward-api':
       return describe(
-        `Set the environment variable \`NODE_NAME\` of the container ${code(app)} to the name of the Pod's node, using the downward API.`,
-        'NODE_NAME has the name of the node',
+        `Set the environment variable ${code(nodeVariable)} of the container ${code(app)} to the name of the Pod's node, using the downward API.`,
+        `${nodeVariable} has the name of the node`,
         '`valueFrom.fieldRef` reads a field of the Pod, such as `spec.nodeName`, when the container starts.',
-        inMain({ env: [{ name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } }] }),
+        inMain({ env: [{ name: nodeVariable, valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } }] }),
         expectValue(
-          `${variable('NODE_NAME')}.valueFrom.fieldRef.fieldPath`,
+          `${entryOf(nodeVariable)}.valueFrom.fieldRef.fieldPath`,
           'spec.nodeName',
           'a reference to the node name',
         ),
       );
     case 'port':
       return describe(
-        `Declare TCP port \`80\` with the name \`http\` in the container ${code(app)}.`,
+        `Declare TCP port \`80\` with the name ${code(portName)} in the container ${code(app)}.`,
         'The container declares its port',
         'Services and probes can refer to an entry of `ports` by its `name`.',
-        inMain({ ports: [{ name: 'http', containerPort: 80 }] }),
-        { that: `"http 80/TCP" in ${ports}`, expect: 'http 80/TCP', found: ports },
+        inMain({ ports: [{ name: portName, containerPort: 80 }] }),
+        { that: `"${portName} 80/TCP" in ${ports}`, expect: `${portName} 80/TCP`, found: ports },
       );
     case 'second-container':
       return describe(
-        'Add a second container named `tools` that uses the image `busybox:1.36` and runs `sleep infinity`.',
-        'The Pod has the container tools',
+        `Add a second container named ${code(secondContainer)} that uses the image \`busybox:1.36\` and runs \`sleep infinity\`.`,
+        `The Pod has the container ${secondContainer}`,
         'A busybox container runs only as long as its `command` does.',
-        fieldsAt(pod, { containers: [toolsContainer] }),
-        expectValue(`shortImage(${named('tools')}.image)`, 'busybox:1.36', 'the image busybox:1.36'),
-        expectCommand(`commandLine(${named('tools')})`, 'sleep infinity'),
+        fieldsAt(pod, { containers: [createIdleBusybox(secondContainer)] }),
+        expectValue(`shortImage(${named(secondContainer)}.image)`, 'busybox:1.36', 'the image busybox:1.36'),
+        expectCommand(`commandLine(${named(secondContainer)})`, 'sleep infinity'),
       );
     case 'control-plane':
       return requireAllNodes(spec);
@@ -186,25 +195,25 @@ function requireExtra(spec: CreationSpec, extra: Extra): Requirement {
 }
 
 function requireBasics(spec: CreationSpec): Requirement {
-  const { kind, app, namespace, image, replicas } = spec;
+  const { kind, app, namespace, image, replicas, seconds } = spec;
   const { pod, group } = kinds[kind];
   const main = `object.${pod}.containers.filter(c, c.name == "${app}")`;
 
   const hasReplicas = kind === 'Deployment' || kind === 'StatefulSet';
   const labels = { app };
-  const container = { name: app, image, ...(isBatch(kind) && { command: ['sleep', '2'] }) };
+  const container = { name: app, image, ...(isBatch(kind) && { command: ['sleep', String(seconds)] }) };
   const conditions = [
     expectValue(`${main}.map(c, shortImage(c.image))`, [image], `a container ${app} with the image ${image}`),
 
     ...(hasReplicas ? [expectValue('object.spec.replicas', replicas, `${replicas} replicas`)] : []),
     isBatch(kind)
-      ? expectCommand(`commandLine(${main}[0])`, 'sleep 2')
+      ? expectCommand(`commandLine(${main}[0])`, `sleep ${seconds}`)
       : expectValue(`object.${pod.replace(/spec$/, 'metadata')}.labels.app`, app, `the Pod label app=${app}`),
   ];
   return requireFields(targetOf(spec), {
     id: 'basics',
     step: isBatch(kind)
-      ? `Run \`sleep 2\` in a container named ${code(app)} with the image ${code(image)}.`
+      ? `Run \`sleep ${seconds}\` in a container named ${code(app)} with the image ${code(image)}.`
       : `Run ${hasReplicas ? `${replicas} replicas of ` : ''}a container named ${code(app)} with the image ${code(image)}. Label the Pod${kind === 'Pod' ? '' : 's'} ${code(`app=${app}`)}.`,
     title: `${kind} ${app} has the required Pod settings`,
     why: isBatch(kind)
@@ -304,15 +313,18 @@ const taintCheck: TaskCheck = {
 };
 
 const listMistakes = (
-  { kind, image, extras }: CreationSpec,
+  { kind, image, extras, variable, value }: CreationSpec,
   solution: string,
   fields: Fields,
 ): TaskContent['wrong'] => [
   extras.includes('variable') &&
     taskScript(
       'repeated-variable',
-      'You set `WORKERS` twice, and the last value applies.',
-      solution.replace(/^( *)- name: WORKERS\n.*\n/m, '$&$1- name: WORKERS\n$1  value: "5"\n'),
+      `You set ${code(variable)} twice, and the last value applies.`,
+      solution.replace(
+        new RegExp(`^( *)- name: ${variable}\n.*\n`, 'm'),
+        `$&$1- name: ${variable}\n$1  value: "${value + 1}"\n`,
+      ),
     ),
   taskScript(
     'no-tag',
@@ -335,13 +347,16 @@ const listMistakes = (
 ];
 
 /** The exported Pod already has its token volume, which the new container does not mount yet. */
-function addContainerLater({ app, namespace }: CreationSpec, requirements: readonly Requirement[]): TaskScript {
+function addContainerLater(
+  { app, namespace, secondContainer }: CreationSpec,
+  requirements: readonly Requirement[],
+): TaskScript {
   const others = requirements.filter(({ id }) => id !== 'second-container');
   return taskScript(
     'recreated',
     'Create the Pod, add the second container to its export, and recreate it.',
     combineRequirements(passagesOfKinds.Pod, others, applyFields).run,
-    `kubectl get pod ${app} -n ${namespace} -o json | jq '.spec.containers += [${JSON.stringify(toolsContainer)}]' > live.json`,
+    `kubectl get pod ${app} -n ${namespace} -o json | jq '.spec.containers += [${JSON.stringify(createIdleBusybox(secondContainer))}]' > live.json`,
     'kubectl replace --force -f live.json',
   );
 }
@@ -367,6 +382,7 @@ export const createGoal = (kind: Kind): TaskGoal =>
       time: { hour: draw.int(1, 9), minute: draw.pick([10, 15, 20]) },
       extras: drawExtras(draw, kind, level),
       settings: drawSettings(draw, kind, level),
+      ...drawValues(draw.fork('values')),
     }),
     outline: ({ extras, settings }) => ({
       title: `Create a ${kind}`,

@@ -10,7 +10,17 @@ import type { WorkloadKind } from './running.ts';
 
 export type Extra = 'variable' | 'downward-api' | 'port' | 'second-container' | 'control-plane';
 
-export interface CreationSpec extends TaskApp {
+/** The names and numbers of the extras, and how long a Job sleeps. */
+export interface CreationValues {
+  variable: string;
+  value: number;
+  nodeVariable: string;
+  portName: string;
+  secondContainer: string;
+  seconds: number;
+}
+
+export interface CreationSpec extends TaskApp, CreationValues {
   kind: WorkloadKind;
   image: string;
   time: { hour: number; minute: number };
@@ -25,7 +35,7 @@ export function writeWorkload(
   { pod, docs }: { pod: string; docs: DocsLink },
   apply: string,
 ): string {
-  const { kind, app, namespace, image, replicas, time } = spec;
+  const { kind, app, namespace, image, replicas, time, seconds } = spec;
   const retention = spec.settings.find(({ path }) => path.endsWith('ttlSecondsAfterFinished'))?.value;
   const notes = [
     ...added.map(
@@ -44,8 +54,8 @@ export function writeWorkload(
   const command = {
     Pod: `kubectl run ${common} --labels=app=${app}`,
     Deployment: `kubectl create deployment ${common} --replicas=${replicas}`,
-    Job: `kubectl create job ${common} -- sleep 2`,
-    CronJob: `kubectl create cronjob ${common} --schedule='${time.minute} ${time.hour} * * *' -- sleep 2`,
+    Job: `kubectl create job ${common} -- sleep ${seconds}`,
+    CronJob: `kubectl create cronjob ${common} --schedule='${time.minute} ${time.hour} * * *' -- sleep ${seconds}`,
   }[kind];
   const isRenamed = kind === 'Deployment';
   const container = isRenamed ? { image, name: app, resources: {} } : { name: app };
@@ -88,8 +98,8 @@ function showWorkload(spec: CreationSpec): string {
 export function verifyWorkload(spec: CreationSpec, settings: readonly Setting[]): string {
   const { kind, app, namespace, extras } = spec;
   const variables = presentItems([
-    extras.includes('variable') && 'WORKERS',
-    extras.includes('downward-api') && 'NODE_NAME',
+    extras.includes('variable') && spec.variable,
+    extras.includes('downward-api') && spec.nodeVariable,
   ]);
   const outcomes: Partial<Record<WorkloadKind, string>> = {
     Pod: 'the Pod runs',
