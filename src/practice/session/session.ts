@@ -163,11 +163,11 @@ export class Session {
   }
 
   /** Starts a task as a test. `progress.pickTest` chooses one that is new to the user. */
-  startTest(id: string): OpenLab {
+  startTest(id: string, seed?: number): OpenLab {
     this.refuseInExam();
     const lab = requireLabById(this.store, id);
     if (lab.steps) throw new SessionError('A lab with steps cannot be a test.');
-    enterTest(this.store, lab);
+    enterTest(this.store, lab, seed);
     return this.opened();
   }
 

@@ -193,7 +193,7 @@ export const drill: AddCommand = (program) => {
       'mixed',
     )
     .option('--list [words...]', 'list the drills and your best times, or only those that match all of these words')
-    .option('--seed <number>', 'random seed for a sprint, or for the order of a round', parseNumber)
+    .option('--seed <number>', 'random seed, to repeat the goal of each drill, and the drills of a sprint', parseNumber)
     .addHelpText('after', '\nDuring a drill, enter `hint` for a hint, or `?` to give up.')
     .action(async (name: string, { seed, list }: { seed?: number; list?: true | string[] }, { args }) => {
       if (list) listDrills([...args, ...(list === true ? [] : list)]);

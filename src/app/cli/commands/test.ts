@@ -39,7 +39,7 @@ function startTest(subject: string | undefined, { seed }: { seed?: number }): vo
   } else {
     if (!confirmDiscard(session)) return;
     if (isPractice) session.start(task.id);
-    else session.startTest(task.id);
+    else session.startTest(task.id, seed);
     if (item) writeOut(formatUserMessage(`${item.why}\n\n`));
     printStartedLab(session, before);
     if (!isEvidence) writeOut(formatUserMessage(describeRepeat(choice)));

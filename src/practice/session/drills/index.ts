@@ -74,9 +74,13 @@ export class DrillRunner {
     return drill ? summarizeDrill(drill, this.store.readProgress().drills, this.store.now()).goal : '';
   }
 
-  /** `name` is a drill, a group, `mixed`, `missed`, `sprint`, or `tutorial-ID`. A chosen seed can be rehearsed. */
+  /** `name` is a drill, a group, `mixed`, `missed`, `sprint`, or `tutorial-ID`. A chosen seed also fixes the goals, so it can be rehearsed. */
   start(name: string, seed = this.store.now(), isSeedChosen = false): DrillView {
-    return this.startRound(this.plan(name, seed), isSeedChosen ? seed : undefined);
+    const plan = this.plan(name, seed);
+    if (!isSeedChosen) return this.startRound(plan);
+
+    // Seed 1 has the goal of a drill's first run.
+    return this.startRound({ variant: Math.abs(seed - 1), ...plan }, seed);
   }
 
   plan(name: string, seed: number): DrillRoundPlan {
@@ -246,7 +250,7 @@ export class DrillRunner {
     const { drill, lines, result, isHinted } = this.running;
     const variant = this.round?.variant;
     return this.listUpcoming()
-      .slice(0, variant === undefined ? 1 : preparedSprintDrills)
+      .slice(0, this.round?.name === sprintRound.name ? preparedSprintDrills : 1)
       .map(({ id }) => {
         const saved = this.store.readProgress().drills.filter((run) => run.drill === id).length;
         // The current run is saved with its first command line or hint.

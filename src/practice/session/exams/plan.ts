@@ -16,7 +16,7 @@ import {
   type Lab,
   timeLimitFor,
 } from '../../labs/index.ts';
-import { failedLabs } from '../../progress/index.ts';
+import { failedLabs, listOfferedLabs } from '../../progress/index.ts';
 import { placementTest, StudyModel } from '../../progress/study/index.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { planGeneratedExam } from './generated.ts';
@@ -87,14 +87,18 @@ function describeShortfall({ minutes, tasks }: ExamSelection, available: number,
     : [];
 }
 
-/** An exam task has no steps. */
-const listSingleTaskLabs = (store: SessionStore): Lab[] => store.labs().filter(({ steps }) => !steps);
+/** An exam task has no steps. A seed must draw the same labs before and after an exam has released its reserved ones. */
+function listSingleTaskLabs(store: SessionStore, { preferUnseen, failed }: ExamSelection): Lab[] {
+  const isSeeded = preferUnseen === false && !failed;
+  const labs = isSeeded ? listOfferedLabs(store.labs(), store.exams(), { exams: [] }) : store.labs();
+  return labs.filter(({ steps }) => !steps);
+}
 
 function planCustomExam(store: SessionStore, choice: ExamSelection, seed: number): PlannedExam {
   const { failed = false, minutes, tasks } = choice;
   if (tasks === 0) throw new SessionError('An exam must have at least one task.');
 
-  const all = listSingleTaskLabs(store);
+  const all = listSingleTaskLabs(store, choice);
   const own = (choice.domain ?? []).map(parseDomain);
   const competencies = (choice.competency ?? []).flatMap((text) => matchCompetencies(text, all));
   const skills = store.skills().filter(({ id }) => choice.skill?.includes(id));
@@ -133,7 +137,7 @@ function planCustomExam(store: SessionStore, choice: ExamSelection, seed: number
 }
 
 function planRandomExam(store: SessionStore, { preferUnseen }: ExamSelection, seed: number): PlannedExam {
-  const labs = listSingleTaskLabs(store);
+  const labs = listSingleTaskLabs(store, { preferUnseen });
   if (!preferUnseen) return { ...withIncidentTasks(store, drawExam(labs, seed, fnv32), seed), notes: [] };
   const model = new StudyModel(store);
   const plan = drawExam(keepUnseenByDomain(model, labs, seed), seed, fnv32);

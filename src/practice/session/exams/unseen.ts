@@ -56,6 +56,7 @@ export const keepUnseenForSize = (
 /**
  * One test for each domain, short enough to fit in the time limit together. The domains have their weights in the exam.
  * With `prefersCore`, the tasks have core goals, and that of troubleshooting is an incident with a core fault.
+ * Without it, they depend only on the seed.
  */
 export function drawPlacementTest(model: StudyModel, seed: number, prefersCore = false): ExamPlan {
   // Every first attempt has the same seed.
@@ -66,7 +67,7 @@ export function drawPlacementTest(model: StudyModel, seed: number, prefersCore =
     const limit = domain === 'troubleshooting' ? Math.max(share, incidentMinutes[1]) : share;
     const fits = (one: LabOutline): boolean => nominalMinutesOf(one) <= limit;
     const find = (accepts: (one: LabOutline) => boolean): LabOutline | undefined =>
-      findTestInDomain(model, domain, { isPlacement: true, accepts }, skills);
+      findTestInDomain(model, domain, { isPlacement: true, accepts, seed: prefersCore ? undefined : seed }, skills);
 
     const core = prefersCore ? find((one) => fits(one) && isCoreTask(model.sources, one)) : undefined;
     const task = core ?? find(fits) ?? find(() => true);

@@ -141,7 +141,7 @@ export function enterLab(store: SessionStore, template: Lab, kept?: PlaceholderV
   commitAttempt(store, { ...prepared, opened: { ...prepared.opened, ...(repair && { repair }) } });
 }
 
-export function enterTest(store: SessionStore, template: Lab): void {
-  const prepared = prepareAttempt(store, template, undefined, chooseTestVariant(store, template));
+export function enterTest(store: SessionStore, template: Lab, variant = chooseTestVariant(store, template)): void {
+  const prepared = prepareAttempt(store, template, undefined, variant);
   commitAttempt(store, { ...prepared, opened: { ...prepared.opened, mode: 'test' } });
 }
