@@ -924,6 +924,7 @@ editor:
   taskKey: 'F1 or :Task'
   docsKey: 'F8 or :Docs'
   closeTask: 'F1 or :Task closes the task'
+  adviceKeys: 'F8 Close'
   listKeys: 'Enter Open  / Search  F8 Close'
   pageKeys: 'Tab Next example  Enter Insert  Backspace All pages  F8 Close'
 
@@ -1752,7 +1753,13 @@ exam:
       one: 'ONLY {count} MINUTE LEFT'
       other: 'ONLY {count} MINUTES LEFT'
     over: TIME IS UP
-  tooMuchWork: The tasks need more time than you have, so choose what to skip. Use kubernetes.io in a browser instead of Docs, because finding things there is part of the real exam.
+  tooMuchWork: The tasks need more time than you have, so choose what to skip.
+  browser:
+    advice: As in the real exam, look things up on kubernetes.io, starting from each task's links.
+    question: Docs is quicker, so it can raise your score. Open it anyway, for example because you are offline?
+    inVim: If you are offline, leave vim and press F8 to open Docs for this exam.
+    'yes': Open Docs
+    copy: Copy link
   intro: Each task has its own cluster. Your work is graded when you finish, and the passing score is 66.
   closedDocs: Docs closes what the real exam's documentation lacks.
   list:

@@ -851,6 +851,7 @@ editor:
   taskKey: 'F1 또는 :Task'
   docsKey: 'F8 또는 :Docs'
   closeTask: '문제를 닫으려면 F1 키를 누르거나 :Task를 실행하세요'
+  adviceKeys: 'F8 닫기'
   listKeys: 'Enter 열기  / 검색  F8 닫기'
   pageKeys: 'Tab 다음 예제  Enter 삽입  Backspace 모든 페이지  F8 닫기'
 
@@ -1656,7 +1657,13 @@ exam:
     over: 시간 종료
   intro: 문제마다 클러스터가 따로 있습니다. 시험을 마치면 채점되며, 합격선은 66점입니다.
   closedDocs: 실제 시험의 문서에 없는 절은 앱의 문서에서도 닫힙니다.
-  tooMuchWork: 다 풀기에는 시간이 부족하니 건너뛸 문제를 고르세요. 자료를 찾는 것도 실제 시험의 일부이므로 앱의 문서 대신 브라우저에서 kubernetes.io를 사용하세요.
+  tooMuchWork: 다 풀기에는 시간이 부족하니 건너뛸 문제를 고르세요.
+  browser:
+    advice: 실제 시험처럼 각 문제의 링크에서 시작해 kubernetes.io에서 자료를 찾으세요.
+    question: 앱의 문서는 더 빨리 찾을 수 있어 점수가 높아질 수 있습니다. 오프라인 등의 이유로 그래도 열까요?
+    inVim: 오프라인이라면 vim을 종료하고 F8 키를 눌러 이 시험에서 앱의 문서를 여세요.
+    'yes': 문서 열기
+    copy: 링크 복사
   list:
     custom: 맞춤 시험
     test: 테스트

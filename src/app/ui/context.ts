@@ -135,6 +135,8 @@ export interface QuestionLabels {
   onCancel?(): void;
   /** A third answer, on the key `r`. */
   other?: { label: string; run(): void };
+  /** Further answers, which are listed below the text and have the keys 1 to 9. */
+  choices?: { label: string; items: readonly string[]; run(item: string): void };
 }
 
 export interface PendingQuestion {
@@ -152,7 +154,8 @@ export interface AppInput {
   readonly menu: readonly Action[] | undefined;
   /** Returns a function that removes the handler. */
   listen(handler: KeyHandler): () => void;
-  answer(choice: boolean | 'other'): void;
+  /** A number is the index of one of the question's `choices`. */
+  answer(choice: boolean | 'other' | number): void;
   /** Call after a slow action. The presses of its key that arrived in the meantime are then ignored. */
   dropRepeats(): void;
   readonly openMenu: () => void;

@@ -51,6 +51,8 @@ export interface RunningExam {
   startedAt: Instant;
   /** Missing in an exam that an earlier release started, where the API server restarts at once. */
   hasSlowApiServer?: true;
+  /** Set in a full exam until the user chooses to open Docs. An exam that an earlier release started does not ask. */
+  prefersBrowser?: true;
   /** The value of `ClockReading.setBack` at the start. The other times are on the exam's clock (`readExamClock`). */
   setBack?: number;
   /** The total milliseconds of all completed pauses, including the time spent preparing tasks. */

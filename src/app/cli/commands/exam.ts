@@ -32,7 +32,6 @@ import { detectOutputStyle, detectTextStyle } from '../text/outputStyle.ts';
 import { formatExamReport, reportMarkdown, type TaskSolutions } from '../text/reportText.ts';
 import { describeReplacedLab } from '../text/resultText.ts';
 import { reportJson } from '../text/reviewText.ts';
-import { isBriefOutput } from './check.ts';
 import { confirmDiscard } from './confirmDiscard.ts';
 import { completeDiagnoses, openDiagnosedSession } from './diagnosedSession.ts';
 import { rejectUnknownCommand } from './help.ts';
@@ -100,7 +99,7 @@ function finishExam(style: TextStyle): void {
   if (!confirmFinish(exam.view())) return;
 
   const report = exam.finish();
-  writeOut([...formatExamReport(report, style, { isBrief: isBriefOutput({}) })].join(''));
+  writeOut([...formatExamReport(report, style, { isBrief: true })].join(''));
   if (reviews.openExamDiagnoses({ ...report, tasks: report.tasks.filter(({ attempted }) => attempted) }).nextJob())
     writeOut(formatUserMessage(`\n${style.translations.format('report.findMistakes')}\n`));
   writeOut(`\n${style.theme.strong(describeVerdict(report, style.translations))}\n`);
@@ -121,6 +120,7 @@ function printExamClock({ exam }: Session): void {
   exam.warningSeen();
 }
 
+const browserMessage = "As in the real exam, look things up on kubernetes.io, starting from each task's links.\n";
 const shellMessage = 'Run `cka-lab shell` to open a shell for the exam.\n';
 const startMessage =
   'Run `cka-lab exam task N` to open a task, and connect to its host with `ssh HOST`.\n' +
@@ -159,9 +159,10 @@ function addStart(command: Command): void {
       const before = session.current();
       if (!confirmDiscard(session, () => exam.validateStart(id, options))) return;
 
-      exam.start(id, options);
+      const { prefersBrowser } = exam.start(id, options);
       writeOut(describeReplacedLab(session, before));
       if (id === hardExam.id) writeOut(hardExamNote);
+      if (prefersBrowser) writeOut(browserMessage);
       writeOut(formatExamStatus(exam.running(), detectOutputStyle()));
       writeOut(formatUserMessage((detectLabShell() ? '' : shellMessage) + startMessage));
     });
@@ -253,7 +254,7 @@ export const report: AddCommand = (parent) => {
     .argument('[n]', 'exam attempt number, starting at 1 (default: the most recent)', parseNumber)
     .option('--json', 'print as JSON')
     .option('--markdown', 'print as Markdown')
-    .option('--verbose', 'on a terminal, also show the checks of the solved tasks')
+    .option('--verbose', 'also show the checks of the solved tasks')
     .option('--solutions', 'also show the solutions of the unsolved tasks')
     .action(
       (
@@ -262,7 +263,7 @@ export const report: AddCommand = (parent) => {
       ) => {
         if (options.json) return writeOut(reportJson(readReport(n)));
         const style = detectTextStyle((parent.parent ?? parent).opts().lang);
-        const isBrief = isBriefOutput(options);
+        const isBrief = !options.verbose;
         if (!options.markdown && !options.solutions) return printReport(n, style, isBrief);
 
         const found = readReport(n);

@@ -9,9 +9,7 @@ import { renderWorkDirectory, withShellPaths } from './localPaths.ts';
 import { inEnglish, type OutputStyle } from './outputStyle.ts';
 import { formatTable } from './table.ts';
 
-export const hardExamNote =
-  'The hard exam has more work than fits in its time, so choose what to skip.\n' +
-  'Use kubernetes.io in a browser instead of Docs: finding things there is part of the real exam.\n';
+export const hardExamNote = 'The hard exam has more work than fits in its time, so choose what to skip.\n';
 
 export function formatExamList(offers: readonly ExamSummary[], { theme }: OutputStyle): string {
   const head = ['EXAM', 'TITLE', 'MIN', 'TASKS', 'ATTEMPTS', 'BEST'].map(theme.quiet);

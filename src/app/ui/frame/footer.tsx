@@ -96,12 +96,16 @@ export function Footer(scope: InputScope) {
   const { input, theme, size } = app;
   if (input.question) {
     const { yes = app.translate('app.yes'), no = app.translate('app.cancel') } = input.question.labels;
-    const { other, defaultsToNo } = input.question.labels;
+    const { other, choices, defaultsToNo } = input.question.labels;
     const confirm = {
       text: defaultsToNo ? formatShortcut('y', yes, theme) : formatMainShortcut('Enter', yes, theme),
       run: () => input.answer(true),
     };
     const others = other ? [{ text: formatShortcut('r', other.label, theme), run: () => input.answer('other') }] : [];
+    if (choices?.items.length) {
+      const keys = choices.items.length > 1 ? `1-${choices.items.length}` : '1';
+      others.push({ text: formatShortcut(keys, choices.label, theme), run: () => input.answer(0) });
+    }
     const cancel = {
       text: defaultsToNo ? formatMainShortcut('Enter', no, theme) : formatShortcut('Esc', no, theme),
       run: () => input.answer(false),

@@ -172,6 +172,7 @@ export class InputRouter implements AppInput {
     else if (name === 'y') this.answer(true);
     else if (['escape', 'ctrl-c', 'n'].includes(name)) this.answer(false);
     else if (name === 'r' && this.question?.labels.other) this.answer('other');
+    else if (this.question?.labels.choices?.items[Number(name) - 1]) this.answer(Number(name) - 1);
     else if (name.length === 1 || name === 'paste') this.guardQuestion();
     else this.strayKeyAt = deps.now();
   }
@@ -233,11 +234,13 @@ export class InputRouter implements AppInput {
     app.showMessage(app.copy(text));
   }
 
-  answer(choice: boolean | 'other'): void {
+  answer(choice: boolean | 'other' | number): void {
     const { question } = this;
     this.question = undefined;
     this.strayKeyAt = Number.NEGATIVE_INFINITY;
-    if (choice === 'other') question?.labels.other?.run();
+    const choices = question?.labels.choices;
+    if (typeof choice === 'number') choices?.run(choices.items[choice] ?? '');
+    else if (choice === 'other') question?.labels.other?.run();
     else if (choice) question?.yes();
     else question?.labels.onCancel?.();
   }

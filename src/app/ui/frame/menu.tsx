@@ -2,7 +2,8 @@
 import { Box } from 'ink';
 import type { ReactNode } from 'react';
 import type { App, PendingQuestion } from '../context.ts';
-import { wrapText } from '../text/textStyle.ts';
+import { breakLink } from '../text/task.ts';
+import { hangIndent, wrapText } from '../text/textStyle.ts';
 import { fitToWidth, widthOf } from '../text/width.ts';
 import { type Action, actionLabel, letterOf, spellArrows } from './actions.ts';
 import { useApp } from './hooks.ts';
@@ -93,7 +94,13 @@ export function MenuOverlay() {
   );
 }
 
-const renderQuestion = (app: App, { text }: PendingQuestion): string[] => [...wrapText(text, overlayWidth(app)), ''];
+function renderQuestion(app: App, { text, labels }: PendingQuestion): string[] {
+  const width = overlayWidth(app);
+  const choices = (labels.choices?.items ?? []).flatMap((item, i) =>
+    hangIndent(`${app.theme.strong(String(i + 1))}  `, breakLink(item, width - 3)),
+  );
+  return [...wrapText(text, width), ...(choices.length > 0 ? ['', ...choices] : []), ''];
+}
 
 /** The rows at the bottom of the body that a pending question covers. */
 export const questionRows = (app: App): number =>

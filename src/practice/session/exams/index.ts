@@ -233,6 +233,13 @@ export class ExamRunner {
     });
   }
 
+  /** Opens Docs without a question for the rest of the exam. */
+  allowDocs(): void {
+    this.tasks.save((exam) => {
+      delete exam.prefersBrowser;
+    });
+  }
+
   /** Call when built-in pages are shown. The report lists them for the displayed task. */
   recordPages(ids: readonly string[]): void {
     if (!this.isRunning || ids.length === 0) return;

@@ -112,6 +112,9 @@ function drawTaskVariant(
   return { host, hostnames: nameClusterHosts(withValues(lab, values), host), ...(hasValues(lab) ? { values } : {}) };
 }
 
+/** Docs saves the search that costs time in the real exam, so a full exam asks before it opens Docs. */
+const prefersBrowser = (minutes: number, practice: boolean): boolean => minutes >= 60 && !practice;
+
 /** Creates the state of a new exam whose clock starts now. */
 export function createRunningExam(
   store: SessionStore,
@@ -143,6 +146,7 @@ export function createRunningExam(
     startedAt: now,
     ...(setBack > 0 ? { setBack } : {}),
     hasSlowApiServer: true,
+    ...(prefersBrowser(plan.minutes, practice) && { prefersBrowser: true }),
     paused: 0,
     tasks: tasks.map(
       (task): RunningTask => ({

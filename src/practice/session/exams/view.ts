@@ -32,6 +32,8 @@ export interface ExamView {
   title: string;
   seed: number;
   practice: boolean;
+  /** As in `RunningExam`. */
+  prefersBrowser?: true;
   /** `over`: the time has run out; only finish() is left. */
   state: 'running' | 'paused' | 'over';
   /** Milliseconds. */
@@ -66,6 +68,7 @@ export function buildExamView(exam: RunningExam, store: SessionStore, tasks: Exa
     title: exam.title,
     seed: exam.seed,
     practice: exam.practice,
+    ...(exam.prefersBrowser && { prefersBrowser: true }),
     state: isOver(exam, now) ? 'over' : exam.pausedAt === undefined ? 'running' : 'paused',
     duration,
     used,

@@ -3,9 +3,17 @@ import type { DocsPage } from '#practice/labs/index.ts';
 import type { EditorReference } from '../../../system/terminalWindow.ts';
 import type { App } from '../../context.ts';
 import { formatPageText } from '../../text/docsPage.ts';
+import { listLinkedPages } from '../../text/task.ts';
 import { formatPageTitle } from '../../text/titles.ts';
 import { stripStyles } from '../../text/width.ts';
 import { areSectionsClosed } from './overlay.ts';
+
+/** vim cannot ask whether to open Docs, so its list has only text. */
+function listBrowserAdvice(app: App): EditorReference['sections'] {
+  const urls = listLinkedPages(app.exam.current?.lab.docs).map(({ url }) => url);
+  const paragraphs = [app.translate('exam.browser.advice'), ...urls, app.translate('exam.browser.inVim')];
+  return paragraphs.map((title) => ({ title, pages: [] }));
+}
 
 /** `task` starts with its title. `readClock` returns the task's own timer, which an exam's timer replaces. */
 export function createEditorReference(
@@ -25,14 +33,17 @@ export function createEditorReference(
   });
   const toSection = (key: string, own: readonly DocsPage[]) =>
     own.length === 0 ? [] : [{ title: app.translate(key), pages: own.map(translatePage) }];
+  const prefersBrowser = app.exam.view?.prefersBrowser;
   return {
     task: task.map(stripStyles),
     taskWidth,
-    sections: [...toSection('docs.groups.task', related), ...toSection('actions.pages.all.label', pages.all())],
+    sections: prefersBrowser
+      ? listBrowserAdvice(app)
+      : [...toSection('docs.groups.task', related), ...toSection('actions.pages.all.label', pages.all())],
     labels: {
       keys: `${app.translate('editor.taskKey')}  ${app.translate('editor.docsKey')}`,
       task: app.translate('editor.closeTask'),
-      list: app.translate('editor.listKeys'),
+      list: app.translate(prefersBrowser ? 'editor.adviceKeys' : 'editor.listKeys'),
       page: app.translate('editor.pageKeys'),
     },
     readClock: () => stripStyles(app.exam.text || readClock()),

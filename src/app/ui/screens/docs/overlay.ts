@@ -4,6 +4,7 @@ import { type DocsPage, type FoundPage, manifestFileName, type PagePart } from '
 import type { DocsPassage } from '#practice/labs/pages/passages.ts';
 import { rulesOf } from '#practice/session/index.ts';
 import type { App, DocsTarget, KeptPage } from '../../context.ts';
+import { askToOpenDocs } from './examQuestion.ts';
 
 export const areSectionsClosed = ({ session, screen }: App): boolean =>
   session.areDocsSectionsClosed(screen.isOfLab ? 'atLab' : 'otherScreen');
@@ -32,6 +33,11 @@ export class DocsOverlay {
   /** Opens at `place` if given. Otherwise, opens once at the passage of each open item, and then where the user left off. */
   open(work?: DocsTarget, place?: DocsPage | DocsPassage): void {
     const { screen, exam, session } = this.app;
+    if (exam.view?.prefersBrowser) {
+      askToOpenDocs(this.app, () => this.open(work, place));
+      return;
+    }
+
     this.related = screen.listPages?.() ?? [];
 
     const open = screen.isOfLab ? session.current() : undefined;
