@@ -69,6 +69,31 @@ it('shows the exam clock and closes when time is up', async () => {
   expect(frame()).not.toMatch(/Docs ─|left\n/);
 });
 
+it('asks once in a full exam, and offers the links of the task', async () => {
+  const { frame, type, deps, app, copied } = openTestApp(80, 24);
+  const { exam } = deps.session;
+  const { view, running } = exam;
+  exam.running = () => ({ ...running(), prefersBrowser: true });
+  exam.view = () => view() && exam.running();
+  exam.allowDocs = () => Object.assign(exam, { view, running });
+  const listPagesInVim = () => createEditorReference(app, [], 0).sections.flatMap(({ pages }) => pages);
+
+  startExam(app, 'mock-a', 120, {});
+  await type('\r', keys.f8);
+  expect(frame()).toMatchSnapshot();
+
+  await type('1');
+  expect(copied()).toBe(app.exam.current?.lab.docs?.[0]?.url);
+  await type(keys.f8, '\r');
+  expect([app.docs.isOpen, listPagesInVim()]).toEqual([false, []]);
+
+  await type(keys.f8, 'y');
+  expect(app.docs.isOpen).toBe(true);
+  await type(keys.escape, keys.f8);
+  expect(app.docs.isOpen).toBe(true);
+  expect(listPagesInVim()).not.toEqual([]);
+});
+
 it('inserts a manifest at the cursor of the built-in editor', async () => {
   const { frame, type } = await openLab(80, 24);
   await type('edit\r', keys.f8, '/claims', '\r');

@@ -148,7 +148,7 @@ test('the cluster DNS reloads a changed Corefile, and keeps the old one if the n
   expect(runNslookup('sail.lab')).toBe(unresolvedOutput('sail.lab'));
   configure(
     'rewrite name exact sail.lab kubernetes.default.svc.cluster.local',
-    'mill.lab {\n    forward . 10.96.7.53\n}',
+    'mill.lab {\n    forward dns://.:53 10.96.7.53\n}',
   );
   pass(120);
   expect(runNslookup('sail.lab')).toBe(resolvedOutput('sail.lab', '10.96.0.1'));

@@ -312,6 +312,25 @@ it('a sprint with a chosen seed follows the same rules as any other', () => {
   expect(drills.start('sprint', 451, true).id).toBe(planSprintRound(readDrills(), 451).ids[0]);
 });
 
+it('a chosen seed fixes the goal, however often the drill has run', () => {
+  const goals = [1, 1, 2].map((seed) => {
+    const { goal } = session.drills.start('create-deploy', seed, true);
+    session.drills.giveUp();
+    session.drills.stop();
+    return goal;
+  });
+
+  expect(goals[1]).toBe(goals[0]);
+  expect(goals[2]).not.toBe(goals[0]);
+});
+
+it('does not name the base host in a verdict', () => {
+  session.drills.start('sa-token');
+  const { missing } = type(`echo a.b.c > ${namesInGoal().at(-1)}`);
+
+  expect(missing.map(({ subject }) => subject)).toEqual([undefined, undefined]);
+});
+
 it.each([true, false])('a drill with a hint returns as missed (solved: %s)', (done) => {
   session.drills.start('uncordon');
   session.drills.takeHint();
