@@ -54,7 +54,7 @@ const extraPortScript = (spec: ExposureSpec, fields: Fields): TaskScript =>
   proofScript(
     'extra-port',
     'other-ports',
-    applyFields(manifestOf(spec), fields, portFields({ name: 'extra', port: 81 })),
+    applyFields(manifestOf(spec), fields, portFields({ name: 'extra', port: spec.port + 1 })),
   );
 
 /** The ID is the same for all port numbers, because saved results name the checks that a retest must have. */
