@@ -519,7 +519,7 @@ a rejected manifest that lacks one field:
           containers:
           - name: orders
             image: busybox:1.36
-            command: ["sleep", "2"]
+            command: ["sleep", "6"]
     EOF
     kubectl apply -f job.yaml
     kubectl get jobs -n garnet

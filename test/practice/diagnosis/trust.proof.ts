@@ -155,10 +155,10 @@ sleep 30`;
 it('blames the target port if only the other port of a Service has a stray Pod', () => {
   const lab = generate('gen-services-2-755412');
   const script = `echo '{apiVersion: v1, kind: Service, metadata: {name: shipping}, spec: {selector: {app: shipping}, \
-ports: [{name: http, port: 80, targetPort: 9000}, {name: metrics, port: 9100}]}}' | kubectl apply -n glacier -f -`;
+ports: [{name: http, port: 9080, targetPort: 9000}, {name: admin, port: 9110}]}}' | kubectl apply -n glacier -f -`;
   const { task } = new ScriptedTask(lab);
   const { state } = recordLines(task, [script, 'sleep 5']);
-  const result = listFailures(task, forkCluster(state)).find(({ title }) => title.endsWith('on port 9100'))!;
+  const result = listFailures(task, forkCluster(state)).find(({ title }) => title.endsWith('on port 9110'))!;
   const spec = lab.checks.find(({ id }) => id === result.id)!;
 
   expect(explainCheck(spec, result, lab, createCheckContext(state))?.cause?.text.key).toMatch(/network\.targetPort$/);

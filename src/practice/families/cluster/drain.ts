@@ -271,7 +271,7 @@ export const drainGoal = defineGoal<DrainSpec>({
       namespace: draw.name(namespaceNames),
       app: draw.name(serverNames),
       barePod: draw.name(clientNames),
-      replicas: draw.fork('replicas').int(2, 4),
+      replicas: draw.fork('replicaCount').int(2, 4),
       obstacles: level === 3 ? [...simple, 'budget'] : simple,
     };
   },

@@ -248,21 +248,24 @@ const createEndpointCheck = ({ name, namespace }: Server): TaskCheck => ({
 });
 
 /** No two of these ports are equal, and none is among `containerPorts`. */
-const drawPorts = (draw: TaskDraw): Pick<ExposureSpec, 'port' | 'metrics'> => ({
-  port: draw.pick([80, 81, 88, 8081, 8090, 8180, 9080]),
-  metrics: {
-    name: draw.pick(['metrics', 'stats', 'telemetry', 'monitor', 'admin']),
-    port: draw.int(910, 919) * 10,
-    podPort: draw.int(9201, 9299),
-  },
-});
+function drawPorts(draw: TaskDraw): Pick<ExposureSpec, 'port' | 'metrics'> {
+  const second = draw.fork('metrics');
+  return {
+    port: draw.fork('port').pick([80, 80, 81, 88, 8081, 8090, 8180, 9080]),
+    metrics: {
+      name: second.pick(['metrics', 'stats', 'telemetry', 'monitor', 'admin']),
+      port: second.int(910, 919) * 10,
+      podPort: second.int(9201, 9299),
+    },
+  };
+}
 
 function drawExposure(draw: TaskDraw, type: ServiceType, count: number): ExposureSpec {
   const pool: Feature[] = ['port-name', 'metrics', 'affinity', type === 'ClusterIP' ? 'node-local' : 'source-ip'];
   const features: Feature[] = [...(type === 'NodePort' ? (['node-port'] as const) : []), ...draw.sample(pool, count)];
   return {
     ...drawServer(draw),
-    ...drawPorts(draw.fork('ports')),
+    ...drawPorts(draw),
     type,
     nodePort: draw.int(301, 326) * 100 + 80,
     features,

@@ -236,9 +236,9 @@ it.each<[string, (learner: Learner) => unknown]>([
 
 describe('the slips of a test cost only what correcting them gains', () => {
   const job = (flags: string, image = '1.36'): string =>
-    `k create job ratings ${flags} --image=busybox:${image} -- sleep 2`;
+    `k create job ratings ${flags} --image=busybox:${image} -- sleep 3`;
   const manifest = (namespace: string, spec: string, image = '1.36'): string =>
-    `echo '{apiVersion: batch/v1, kind: Job, metadata: {name: ratings, namespace: ${namespace}}, spec: {${spec}, template: {spec: {restartPolicy: Never, containers: [{name: ratings, image: "busybox:${image}", command: [sleep, "2"]}]}}}}' | sed '1i ---' | k apply -f -`;
+    `echo '{apiVersion: batch/v1, kind: Job, metadata: {name: ratings, namespace: ${namespace}}, spec: {${spec}, template: {spec: {restartPolicy: Never, containers: [{name: ratings, image: "busybox:${image}", command: [sleep, "3"]}]}}}}' | sed '1i ---' | k apply -f -`;
   const complete = 'completions: 3, parallelism: 2, activeDeadlineSeconds: 120';
 
   it.each([

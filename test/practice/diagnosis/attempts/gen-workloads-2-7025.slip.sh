@@ -1,4 +1,4 @@
-# The second container was inserted above the ports block, so the port http belongs to tools instead of bookings.
+# The second container was inserted above the ports block, so the port public belongs to utils instead of bookings.
 cat > p.yaml <<EOF
 apiVersion: v1
 kind: Pod
@@ -11,16 +11,16 @@ metadata:
 spec:
   containers:
   - env:
-    - name: WORKERS
-      value: "4"
+    - name: BATCH_SIZE
+      value: "15"
     image: nginx:1.29
     name: bookings
-  - name: tools
+  - name: utils
     image: busybox:1.36
     args: [sleep, infinity]
     ports:
     - containerPort: 80
-      name: http
+      name: public
     resources: {}
 EOF
 kubectl create -f p.yaml

@@ -1,4 +1,4 @@
-# The variable is named WORKER instead of WORKERS, and the command of tools is the single string "sleep infinity", which
+# The variable is named BATCH_SIZES instead of BATCH_SIZE, and the command of utils is the single string "sleep infinity", which
 # cannot start.
 kubectl -n basalt apply -f - <<EOF
 apiVersion: v1
@@ -8,15 +8,15 @@ metadata:
   labels: {app: bookings}
 spec:
   containers:
-  - name: tools
+  - name: utils
     image: busybox:1.36
     command: ["sleep infinity"]
   - name: bookings
     image: nginx:1.29
     ports:
-    - {name: http, containerPort: 80, protocol: TCP}
+    - {name: public, containerPort: 80, protocol: TCP}
     env:
-    - {name: WORKER, value: "4"}
+    - {name: BATCH_SIZES, value: "15"}
 EOF
 sleep 20
 kubectl -n basalt get po
