@@ -82,31 +82,31 @@ const sprintSteps = sprintAnswers.map(
 );
 
 const daemonSet = `---
-{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: billing, namespace: ember}, spec: {
-  selector: {matchLabels: {app: billing}}, template: {metadata: {labels: {app: billing}}, spec: {
-    tolerations: [{key: node-role.kubernetes.io/control-plane}], containers: [{name: billing, image: nginx:1.29}]}}}}`;
+{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: invoices, namespace: atlas}, spec: {
+  selector: {matchLabels: {app: invoices}}, template: {metadata: {labels: {app: invoices}}, spec: {
+    tolerations: [{key: node-role.kubernetes.io/control-plane}], containers: [{name: invoices, image: nginx:1.28}]}}}}`;
 
-const mounts = `spec: {template: {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: bookings-data}}], containers: [
-  {name: bookings, volumeMounts: [{name: data, mountPath: /uploads, subPath: incoming}]},
-  {name: reader, volumeMounts: [{name: data, mountPath: /input, subPath: incoming, readOnly: true}]}]}}}`;
+const claim = `---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: pricing-data, namespace: prairie}, spec: {
+  accessModes: [ReadWriteOnce], storageClassName: durable, resources: {requests: {storage: 3Gi}}}}`;
 
 /** By host. The DaemonSet loses points, because it has the default update strategy. */
 const examAnswers = {
-  cka7328: 'sudo kubeadm certs renew front-proxy-client; echo front-proxy-ca | sudo tee /opt/report/issuer.txt',
-  cka3185: 'kubectl uncordon cka3185-node02; kubectl drain cka3185-node01 --ignore-daemonsets --delete-emptydir-data',
-  cka1566: `kubectl exec crawler -n fjord -- wget -qO- ratings.glacier/clientip > response.txt
-    kubectl get pod ratings -n glacier -o jsonpath='{.status.podIP}' | sed 's/[.]/-/g; s/$/.glacier.pod.cluster.local/' > pod-name.txt`,
-  cka6423: `kubectl apply -f - <<< '${daemonSet}'`,
-  cka4804: `kubectl patch deploy bookings -n meadow -p '${mounts}'`,
+  cka9794: 'sudo kubeadm certs renew apiserver-etcd-client; echo etcd-ca | sudo tee /opt/report/cert-issuer.txt',
+  cka8175: `for namespace in orbit basalt; do
+    kubectl create rolebinding reporter-binding -n $namespace --clusterrole=larch --serviceaccount=nebula:reporter; done`,
+  cka6556: `kubectl patch service ratings -n comet -p 'spec: {type: LoadBalancer, sessionAffinity: ClientIP}'`,
+  cka4937: `kubectl apply -f - <<< '${daemonSet}'`,
+  cka3318: `kubectl replace --force -f - <<< '${claim}'`,
 };
 
 const takeExam = [
   ['plan', '2027-03-01', '--experience', 'some', '--minutes', '30'],
-  ['exam', 'start', 'placement', '--seed', '1'],
+  ['exam', 'start', 'placement', '--seed', '7'],
   ...Object.entries(examAnswers).map(([host, answer]) => ['ssh', host, answer]),
 ];
-const setStrategy = `kubectl patch ds billing -n ember -p 'spec: {updateStrategy: {type: OnDelete}}'`;
-const repairExam = [...takeExam, ['exam', 'finish'], ['exam', 'repair'], ['ssh', 'cka6423', setStrategy], ['check']];
+const setStrategy = `kubectl patch ds invoices -n atlas -p 'spec: {updateStrategy: {type: OnDelete}}'`;
+const repairExam = [...takeExam, ['exam', 'finish'], ['exam', 'repair'], ['ssh', 'cka4937', setStrategy], ['check']];
 
 const finishExam: readonly Step[] = [
   ['', /Menu *$/, 0],
@@ -116,8 +116,8 @@ const examResult = /F8 Docs.*Finish as a lab.*Menu *$/s;
 const openRepair: readonly Step[] = [
   ...finishExam,
   ['y', examResult, 0],
-  ['\r', /✓ 2\..*cka6423:~\$ *\n.*Skip.*Menu *$/s, 0],
-  ['\x0c', /─\s*\ncandidate@cka6423:~\$ *\n/, 0],
+  ['\r', /✓ 2\..*cka4937:~\$ *\n.*Skip.*Menu *$/s, 0],
+  ['\x0c', /─\s*\ncandidate@cka4937:~\$ *\n/, 0],
 ];
 const nextHint = /Hint: what differs.*Menu *$/s;
 const solveRepair: readonly Step[] = [
