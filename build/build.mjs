@@ -54,7 +54,6 @@ const lazyPackages = [
   'node:timers/promises',
   'node:tls',
   'node:tty',
-  'node:util',
   'node:worker_threads',
   'node:zlib',
 ];
