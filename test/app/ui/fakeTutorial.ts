@@ -62,6 +62,8 @@ export class FakeTutorial {
 
   recordCommand(): void {}
 
+  recordActivity(): void {}
+
   restoreStep(): boolean {
     this.status = { kind: 'untouched' };
     return true;

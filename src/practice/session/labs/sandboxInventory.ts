@@ -5,7 +5,7 @@ import type { Node } from '#kubernetes/apis/types.ts';
 import type { HostState } from '#linux/host/index.ts';
 import { candidateHome } from '../../runner/userFiles.ts';
 
-export interface SandboxItem {
+interface SandboxItem {
   name: string;
   /** The name of the item for its Namespace. */
   parent?: string;
