@@ -13,7 +13,8 @@ const idsOf = (items: readonly { id: string }[]): string[] => items.map(({ id })
 
 it('every built-in lab, drill, fault, tutorial and page names its skills', () => {
   const all = [...readLabs(), ...readDrills(), ...readIncidentCatalog().faults, ...readTutorials(), ...readPages()];
-  expect(idsOf(all.filter((item) => !item.skills?.length))).toEqual([]);
+  // A skill would offer the glossary for its tasks.
+  expect(idsOf(all.filter((item) => !item.skills?.length))).toEqual(['glossary']);
   expect(idsOf(skills)).toEqual(expect.arrayContaining(Object.values(layerSkills).flat()));
 });
 
