@@ -173,6 +173,7 @@ pages:
   kubectl: kubectl 빠른 참조
   output: '출력: JSONPath, 열, 정렬'
   exam-technique: 시험 요령
+  glossary: 용어집
   changing: '오브젝트 수정: apply, edit, patch'
   vim: vim으로 YAML 편집
   storage-classes: 스토리지클래스
@@ -253,6 +254,7 @@ pageSummaries:
   service-accounts: '파드의 프로세스에 신원을 제공합니다.'
   changing: '기존 오브젝트를 수정하는 방법입니다.'
   exam-technique: '120분에 15~20문제, 합격선은 66%입니다.'
+  glossary: '처음 열 개 튜토리얼에 나오는 기본 용어입니다.'
   kubectl: '명령형 명령으로 빠르게 생성합니다.'
   output: '-o로 형식을, --sort-by로 순서를 정합니다.'
   vim: '명령 몇 개면 빠르게 편집할 수 있습니다.'

@@ -6,6 +6,7 @@ summary: Keep settings and passwords out of the image, and pass them to containe
 minutes: 12
 kubernetes: current
 skills: [configmaps, secrets]
+terms: [Base64, ConfigMap, Secret]
 drills: [dr-cm-literal, dr-secret-generic, dr-secret-decode, dr-set-env-from-cm, dr-rollout-restart]
 lab: gen-workloads/configmap
 cleanup:

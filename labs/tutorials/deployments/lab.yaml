@@ -6,6 +6,7 @@ summary: Keep several replicas running, scale them, roll out a new version, and 
 minutes: 15
 kubernetes: current
 skills: [deployments, rollouts, probes]
+terms: [Pod template, Probe, Revision, Rollout]
 drills: [dr-create-deploy, dr-scale, dr-set-image, dr-edit-readiness-probe, dr-generate-readiness-probe]
 lab: gen-workloads/rollback
 cleanup:

@@ -6,6 +6,7 @@ summary: Change manifests in vim or nano, repair their indentation, and recover 
 minutes: 15
 kubernetes: current
 skills: [manifests]
+terms: [Manifest]
 drills: [dr-vim-delete-to-end, dr-vim-copy-lines, dr-edit-indent, dr-edit-missing-space]
 lab: gen-workloads/create-deployment
 cleanup:

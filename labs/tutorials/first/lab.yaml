@@ -6,6 +6,8 @@ summary: Create a Deployment, fail a node, and see how the components restore th
 minutes: 10
 kubernetes: current
 skills: [deployments, node-maintenance]
+terms: [API server, Cluster, Container, Control plane, Controller, Cordon, DaemonSet, Deployment, Desired state, Drain,
+  Endpoint, etcd, Evict, Image, kubectl, Kubelet, Label, Node, Object, Pod, Replica, ReplicaSet, Scheduler, Service]
 drills: [dr-create-deploy, dr-cordon-drain, dr-uncordon]
 lab: gen-cluster/drain
 # These steps are now in the tutorial control-plane.

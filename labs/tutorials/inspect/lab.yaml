@@ -6,6 +6,7 @@ summary: Find objects with kubectl get, examine them with describe and logs, and
 minutes: 15
 kubernetes: current
 skills: [inspect-resources, container-logs, output-formats]
+terms: [Event, JSONPath, Log, Namespace, Selector, YAML, CoreDNS]
 drills: [dr-label-selector, dr-logs-grep, dr-jsonpath-pod-ip, dr-custom-columns, dr-sort-by-age]
 lab: ts-error-lines-to-file
 cleanup:

@@ -6,6 +6,7 @@ summary: Run a Pod, generate a manifest, and change the Pod with kubectl apply.
 minutes: 15
 kubernetes: current
 skills: [pods, manifests, api-discovery]
+terms: [emptyDir, Environment variable, Immutable, Restart policy, Sidecar, Volume]
 drills: [dr-run-pod, dr-dryrun-yaml, dr-exec-file]
 lab: gen-workloads/create-pod
 cleanup:

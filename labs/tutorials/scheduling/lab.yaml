@@ -6,6 +6,7 @@ summary: Control where Pods run with node selectors, resource requests, taints, 
 minutes: 15
 kubernetes: current
 skills: [pod-placement, resources, taints]
+terms: [Affinity, Limit, Node selector, PriorityClass, Request, Taint, Toleration]
 drills: [dr-node-selector, dr-taint-node, dr-untaint-node, dr-edit-toleration, dr-edit-resources]
 lab: ts-pending-maintenance-leftovers
 cleanup:

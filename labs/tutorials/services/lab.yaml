@@ -6,6 +6,7 @@ summary: Give a group of Pods a stable address and a DNS name, and make it reach
 minutes: 15
 kubernetes: current
 skills: [services, endpoints, service-dns, external-services, pod-connectivity]
+terms: [ClusterIP, EndpointSlice, kube-proxy, LoadBalancer, Network plugin, NodePort, Target port]
 drills: [dr-expose-clusterip, dr-svc-type-change, dr-temp-pod-curl, dr-jsonpath-node-port, dr-nslookup]
 lab: gen-services/expose-clusterip
 cleanup:

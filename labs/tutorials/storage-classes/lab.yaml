@@ -7,6 +7,7 @@ minutes: 15
 kubernetes: current
 profile: standard
 skills: [storage-classes, reclaim-policies, persistent-volumes]
+terms: [Annotation, Binding mode, Container Storage Interface, CSINode]
 drills: [dr-storageclass-default, dr-pvc-expand, dr-pv-release]
 lab: gen-storage/class
 prepare:

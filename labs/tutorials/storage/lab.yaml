@@ -6,6 +6,7 @@ summary: Keep data after a Pod is deleted, with PersistentVolumeClaims, Persiste
 minutes: 15
 kubernetes: current
 skills: [persistent-volumes, storage-classes, volumes, reclaim-policies, access-modes]
+terms: [Access mode, PersistentVolume, PersistentVolumeClaim, Provisioner, Reclaim policy, StorageClass]
 drills: [dr-pvc-bind, dr-pv-reclaim, dr-pvc-expand, dr-edit-emptydir]
 lab: st-static-pv-pod
 cleanup:

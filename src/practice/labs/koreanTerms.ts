@@ -22,6 +22,7 @@ const koreanByEnglish: Readonly<Record<string, string>> = {
   scal: '스케일링 스케일', autoscal: '오토스케일링 오토스케일러', helm: '헬름', chart: '차트',
   kustomize: '커스터마이즈', operator: '오퍼레이터', manifest: '매니페스트', edit: '편집', incident: '인시던트',
   troubleshooting: '트러블슈팅 장애', easy: '쉬움', exam: '실전', hard: '어려움', solved: '해결', due: '복습',
+  glossary: '용어집 용어', what: '무엇 무엇인가 무엇인가요 뭐야 뭔가요',
 };
 
 /** Longest first, so that a compound is split at its longest terms. */
@@ -29,7 +30,7 @@ const terms = Object.entries(koreanByEnglish)
   .flatMap(([english, variants]) => variants.split(' ').map((korean) => ({ korean, english })))
   .sort((a, b) => b.korean.length - a.korean.length);
 
-const particle = /^(?:[이가은는을를의에와과로도들]|에서|으로)?$/;
+const particle = /^(?:[이가은는을를의에와과로도들]|에서|으로|이?란)?$/;
 
 /** Returns the English terms of a word that consists of known terms and at most one particle. */
 function translateWord(word: string): string[] | undefined {

@@ -4,7 +4,7 @@
 import { editDistance } from '#lib/formats/editDistance.ts';
 import { escapeRegExp } from '#lib/strings.ts';
 import { translateKoreanTerms } from '../koreanTerms.ts';
-import { type DocsPage, splitPageParts } from './page.ts';
+import { type DocsPage, firstSentence, splitPageParts } from './page.ts';
 import { type DocsPassage, findPassage, isMemorized, listSections, type PageSection } from './passages.ts';
 
 export interface FoundPage {
@@ -234,6 +234,47 @@ function findExcerpt(page: DocsPage, words: readonly string[], isClosed: boolean
   return { line: '', passage: best[0] && findPassage([page], `${page.id}#${best[0].id}`) };
 }
 
+const glossaryId = 'glossary';
+
+/** The glossary, open at the term that these words are. A heading can end with an abbreviation in parentheses. */
+function findDefinition(glossary: DocsPage, words: readonly string[]): FoundPage | undefined {
+  // `normalizeText` reduces `classes` to `classe`, and `class` to `clas`.
+  const toKey = (text: string): string => text.replace(/\W/g, '').replace(/[es]+$/, '');
+  const section = listSections(glossary).find(({ heading }) =>
+    heading?.split('(').some((name) => toKey(normalizeText(name)) === toKey(words.join(' '))),
+  );
+  if (!section) return undefined;
+
+  const passage = findPassage([glossary], `${glossary.id}#${section.id}`);
+  return { page: glossary, words, line: firstSentence({ text: section.text.replace(/^## .*/, '') }), passage };
+}
+
+/** Whether the page has the term in its title, or as one of its keywords. */
+const isAbout = (page: DocsPage, term: string): boolean =>
+  asPrefix(term).test(normalizePage(page).title) || page.keywords.some((keyword) => normalizeText(keyword) === term);
+
+/**
+ * The glossary mentions almost everything, so it is listed last. For a term that it defines, it is first, unless the best
+ * page is about that term and the query is no question.
+ */
+function placeGlossary(
+  pages: readonly DocsPage[],
+  found: readonly FoundPage[],
+  words: readonly string[],
+  isQuestion: boolean,
+): FoundPage[] {
+  const glossary = pages.find(({ id }) => id === glossaryId);
+  const own = found.filter(({ page }) => page === glossary);
+  const others = found.filter(({ page }) => page !== glossary);
+
+  const definition = glossary && findDefinition(glossary, words);
+  if (!definition) return own.some(({ line }) => line === undefined) ? [...found] : [...others, ...own];
+
+  const hasOwnPage = !isQuestion && others[0] !== undefined && isAbout(others[0].page, words.join(' '));
+  const afterNamed = others.findLastIndex(({ line }) => line === undefined) + 1;
+  return others.toSpliced(hasOwnPage ? afterNamed : 0, 0, definition);
+}
+
 /**
  * Returns the matching pages, best match first. An empty query returns all pages in their original order. `isClosed`
  * changes only the excerpts.
@@ -241,16 +282,18 @@ function findExcerpt(page: DocsPage, words: readonly string[], isClosed: boolean
 export function searchPages(pages: readonly DocsPage[], query: string, isClosed = false): FoundPage[] {
   const typed = parseQuery(translateKoreanTerms(query));
   const significant = typed.filter((word) => !fillerWords.has(word));
-  const terms = significant.length > 0 ? significant : typed;
+  const asked = significant.length > 0 ? significant : typed;
+  const terms = asked.length > 1 ? asked.filter((word) => word !== 'what') : asked;
   const words = (terms.length > 1 ? terms.map(toStem) : terms).map((word) => correctTypo(pages, word));
   const [first] = words;
   if (first === undefined) return pages.map((page) => ({ page, words: [] }));
 
-  return (terms.length > 1 ? rankByPhrase(pages, words) : rankByTerm(pages, first))
+  const found = (terms.length > 1 ? rankByPhrase(pages, words) : rankByTerm(pages, first))
     .sort((a, b) => b.total - a.total)
     .map(({ page, isNamed, isPartial }) =>
       isNamed ? { page, words } : { page, words, isPartial, ...findExcerpt(page, words, isClosed) },
     );
+  return placeGlossary(pages, found, terms.length > 1 ? terms : words, terms.length < asked.length);
 }
 
 /** Returns the best match if it is the only result, the only page with every term, or the only one whose title or keywords match. */

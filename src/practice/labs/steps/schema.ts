@@ -109,6 +109,7 @@ export function tutorialFields(checks: JsonSchema): Record<string, JsonSchema> {
     kind: { type: 'string', enum: ['tutorial'] },
     order: { type: 'integer', minimum: 1, description: 'The position in the list of tutorials' },
     summary: text('One sentence on what the tutorial teaches'),
+    terms: list('The terms that the tutorial introduces, each of which has a section in the glossary'),
     drills: list('The IDs of the drills that practice the commands'),
     lab: text('The ID of the easiest lab on the topic, or FAMILY/GOAL or incident/FAULT for a task of level 1'),
     cleanup: list('Commands that delete the objects of the tutorial when it is finished'),

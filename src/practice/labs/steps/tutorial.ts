@@ -43,6 +43,7 @@ export interface Tutorial extends Lab {
   order: number;
   summary: string;
   skills: readonly string[];
+  terms?: readonly string[];
   drills: readonly string[];
   lab: string;
   /** Set if lab.yaml names a `profile`. The tutorial then runs on a temporary cluster instead of the sandbox. */
