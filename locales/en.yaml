@@ -144,6 +144,7 @@ home:
       one: You left out {count} requirement. Practice comparing an answer with its task.
       other: You left out {count} requirements. Practice comparing an answer with its task.
     unit-test: 'You finished a tutorial on "{skill}" {when}. A test shows what you have retained.'
+    skipped-unit-test: 'You skipped a tutorial on "{skill}" {when}. A test shows whether you need it.'
     untaught-test: This lab teaches what a test of "{skill}" needs.
     missed-drills: You missed these drills last time.
   domains:
@@ -160,6 +161,7 @@ home:
   dayOver: Day {n} is over
   goodLuck: Good luck in your exam
   tutorialCount: '{count} of {total} tutorials finished'
+  tutorialCountWithSkipped: '{count} of {total} tutorials finished, {skipped} skipped'
   facts:
     slip: '"{slip}" is no longer a slip.'
     sprint: 'New sprint record: {speed}.'
@@ -214,7 +216,9 @@ settings:
 
 # The details of the estimate, and the output of `cka-lab progress` and `cka-lab readiness`.
 progress:
+  levels: 'Skills: {proven} proven, {practiced} practiced, {learned} learned, {notYet} not yet.'
   needs:
+    tutorials: 'A score estimate follows the last tutorial. Tutorials so far: {count} of {needed}.'
     all: Take one test in each domain, or the first exam, to get an estimate.
     domains: 'To get an estimate, take a test in: {domains}.'
     level: Your earlier tasks were easy ones. Take tests to get an estimate.
@@ -223,7 +227,7 @@ progress:
   speed: Speed costs you about {points} points, more than any skill. Drills build speed.
   points: '{expected} of {weight}'
   untested: untested
-  skillLegend: '%: your expected score in a test of the skill, cautious at first.'
+  skillLegend: 'Learned: a tutorial, or a task with help. Practiced: a task on your own. Proven: full points in the latest test. ×: lost points. %: your expected score in a test of a skill that is not proven, cautious at first.'
   legend: 'expected score by day   ┄ pass mark ({pass})'
   mockExams: 'Mock exams: {dates}'
   examDate: 'Exam: {date}'
@@ -248,6 +252,7 @@ progress:
   uncalibrated: This estimate is not calibrated against real exam results.
   gaps:
     title: 'To be rated as likely to pass, you need:'
+    tutorials: 'The remaining tutorials, or a mock exam.'
     exam-level-tasks: '{needed} tests or new exam tasks at exam level. You have {count}.'
     domains: 'A test in each of these domains: {domains}.'
     score: 'An estimate that is probably {needed} or more. Yours can be as low as {low}.'
@@ -314,6 +319,7 @@ result:
   noHint: No mistake was found so far. Finish the task as a lab to get hints.
   showAll: '{key} Show all'
   inEditor: '{time} in the editor'
+  skippedTutorial: Challenge passed, tutorial skipped
   finishedIn: 'Finished in {time}'
   exam:
     verdicts:
@@ -388,11 +394,12 @@ slips:
 map:
   title: Skills
   domains: Domains
-  lostPoints: 'lost points'
-  star: 1-2 stars
-  threeStars: 3+ stars
-  notTried: not tried
-  gainedToday: gained today
+  cells:
+    notYet: not yet
+    learned: learned
+    practiced: practiced
+    proven: proven
+    lostPoints: lost points
   drills:
     one: '{count} short, timed task'
     other: '{count} short, timed tasks'
@@ -402,7 +409,7 @@ map:
     other: '{count} more labs'
   advice:
     tutorial: Start with the tutorial.
-    lab: Next, solve a lab without the solution.
+    lab: Next, solve a lab on your own.
     test: 'Next, take a test. It counts toward your estimate.'
     lostPoints: Your last test lost points. Solve a lab, and then take another test.
     passed: 'You had full points in your latest test of this skill.'
@@ -422,8 +429,16 @@ losses:
   retestFrom: retest from {date}
   noRetest: This release has no task that can retest this one.
 
-stars:
-  overview: 'Stars for practice: {count}. They do not affect the estimate.'
+# A beginner's course on the home screen.
+course:
+  title: Course
+  earlier: Earlier tutorials
+  count: '{count} of {total}'
+  next: next
+  withHelp: with help
+  testDue: test due
+  testOn: test {weekday}
+  more: '{count} more: {titles}'
 
 # The questions of the first start.
 firstStart:
@@ -786,7 +801,7 @@ walkthrough:
     one: Wait about {count} second.
     other: Wait about {count} seconds.
   copy: Copy the {name} from your own output.
-  reveal: The next step shows part of the answer, so the lab earns no star this time. Show it?
+  reveal: The next step shows part of the answer, so this attempt will not count as practiced. Show it?
 
 alternatives:
   mistakes: 'You lose points if:'
@@ -1054,7 +1069,7 @@ actions:
       help: Finish the tutorial and delete its objects
     testOut:
       label: I know this
-      help: Go to the final challenge. Passing it finishes the tutorial, without stars
+      help: Go to the final challenge. Passing it skips the tutorial
     teachMe:
       label: Teach me
       help: Take the tutorial from its first step
@@ -1412,7 +1427,7 @@ help:
   atPrompt: At the prompt
   menu: On every screen, {menuKey} opens a menu of the available actions. Function keys are optional.
   review: Beside each command are the points that it gained or lost. × marks a command that broke a check, and ! a slip or a failed command.
-  home: 'The large number is your estimated exam score, out of 100. Each dot above a day is a gain: ● is a won retest, a subject that you first solved alone, or a new tutorial, and ○ is a repair, or a first solve with help. The solution gains nothing. Stars measure practice, and you do not need all of them to pass. A tutorial, or a task that you solve without its solution, earns one star for each of its skills. A solved test or exam task lifts them to three, and allows a fifth. Each cell is one skill: ■ has three stars, □ one or two, and · none. × has lost points. Cyan cells gained a star today. The × stays until you practice the skill, and after two failed tests until you solve one. Your slips are the mistakes and the undone items that occurred in at least two recent tasks. Tab lists the skills, each with the lost tasks that you have yet to repair or retest. `cka-lab progress` explains the estimate.'
+  home: 'The large number is your estimated exam score, out of 100. Each dot above a day is a gain: ● is a won retest, a subject that you first solved alone, or a new tutorial, and ○ is a repair, or a first solve with help. The solution gains nothing. Each cell is one skill: □ is learned, in a tutorial or with help, ◧ is practiced, in a task that you solved alone, and ■ is proven, with full points in its latest test. × has lost points. The × stays until you practice the skill, and after two failed tests until you solve one. While a beginner has tutorials left, the course replaces the cells and the estimate waits. Each row has a tutorial, its lab and its test. Your slips are the mistakes and the undone items that occurred in at least two recent tasks. Tab lists the skills, each with the lost tasks that you have yet to repair or retest. `cka-lab progress` explains the estimate.'
   steps: >-
     A command with a number such as [►1] can be typed for you. Review it, and press Enter to run it. Typing the next one
     replaces a command that you have not run. At the prompt, `cka-lab check` checks the step too.
@@ -1660,6 +1675,7 @@ tutorial:
   confirmRestart: Delete the sandbox cluster and restart the tutorial?
   repairs: 'A change that you made in the tutorial still affects the cluster. To undo it, run the following in the sandbox terminal:'
   connect: 'This step runs on {host}. Run `ssh {host}` first.'
+  wrongNamespace: Not complete yet. Your command used the namespace `{used}`. Pass `-n {wanted}`.
   unexpectedOutput: Not complete yet. The step needs a different output. Press {hintKey} for a hint.
   challenge: 'Choose the commands yourself. Press {hintKey} for a hint.'
   task: Solve this task on your own.
@@ -1687,6 +1703,7 @@ tutorial:
     new: not started
     started: 'step {n} of {of}'
     finished: finished
+    skipped: skipped
   finished:
     cleaned: The objects of this tutorial have been deleted from your sandbox cluster.
   waiting: 'Waiting for: {what}.'
@@ -2045,6 +2062,7 @@ estimate:
   trend: Estimate by day
   pass: 'pass {pass}'
   today: today
+  afterTutorials: A score estimate follows the last one.
   testCount: '{count} of {total} tests for a score estimate'
   needsDomain: 'To estimate your score, take a test in {domain}.'
   needsExamLevel: To estimate your exam score, take more tests.
@@ -2057,8 +2075,8 @@ estimate:
     ready: Likely to pass
   next:
     withdrawn: 'With your withdrawn results, it could be below {pass}.'
-    exam-minutes: To be likely to pass, take a timed exam.
-    exam-score: To be likely to pass, pass a timed exam.
+    exam-minutes: Press {key} to take one.
+    exam-score: Press {key} to take one, and score {pass}.
     domains: To be likely to pass, take a test in each domain.
     exam-level-tasks: To be likely to pass, take more tests.
     none: This is not calibrated against real exams.

@@ -133,6 +133,7 @@ home:
     omitted-items:
       other: 요구 사항 {count}개를 빠뜨렸습니다. 답안을 문제와 대조하는 연습을 하세요.
     unit-test: '{when} 튜토리얼에서 "{skill}" 역량을 배웠습니다. 얼마나 기억하는지 테스트로 확인합니다.'
+    skipped-unit-test: '{when} "{skill}" 역량의 튜토리얼을 건너뛰었습니다. 그 튜토리얼이 필요한지 테스트로 확인합니다.'
     untaught-test: '"{skill}" 테스트에 필요한 내용을 익히는 랩입니다.'
     missed-drills: 지난번에 놓친 드릴입니다.
   domains:
@@ -149,6 +150,7 @@ home:
   dayOver: '{n}일째 종료'
   goodLuck: 시험 잘 보세요
   tutorialCount: 튜토리얼 {total}개 중 {count}개 완료
+  tutorialCountWithSkipped: 튜토리얼 {count}/{total}개 완료, {skipped}개 건너뜀
   facts:
     slip: '"{slip}" 실수가 사라졌습니다.'
     sprint: '스프린트 신기록: {speed}.'
@@ -187,7 +189,9 @@ settings:
     exam-soon: 곧 시험을 봄
 
 progress:
+  levels: '역량: 입증함 {proven}개, 연습함 {practiced}개, 배움 {learned}개, 아직 {notYet}개.'
   needs:
+    tutorials: '예상 점수는 마지막 튜토리얼을 마치면 나옵니다. 지금까지 {needed}개 중 {count}개를 진행했습니다.'
     all: 예상 점수를 보려면 영역마다 테스트를 하나씩 치르거나 첫 시험을 치르세요.
     domains: '예상 점수를 보려면 다음 영역의 테스트를 치르세요: {domains}.'
     level: 지금까지의 문제는 쉬운 문제였습니다. 예상 점수를 보려면 테스트를 치르세요.
@@ -196,7 +200,7 @@ progress:
   speed: 속도 때문에 약 {points}점을 잃습니다. 어느 역량에서 잃는 점수보다도 많으니 드릴로 속도를 기르세요.
   points: '{weight}점 중 {expected}점'
   untested: 미평가
-  skillLegend: '%: 그 역량의 테스트에서 예상되는 득점률. 결과가 적으면 낮게 추정합니다.'
+  skillLegend: '배움: 튜토리얼을 마쳤거나 도움받아 해결. 연습함: 혼자 해결. 입증함: 최근 테스트에서 만점. ×: 감점됨. %: 아직 입증하지 않은 역량의 테스트에서 예상되는 득점률. 결과가 적으면 낮게 추정합니다.'
   legend: '날짜별 예상 점수   ┄ 합격선({pass}점)'
   mockExams: '모의고사: {dates}'
   examDate: '시험: {date}'
@@ -214,6 +218,7 @@ progress:
   uncalibrated: 이 추정치는 실제 시험 결과로 보정되지 않았습니다.
   gaps:
     title: '합격 예상 판정에 필요한 것:'
+    tutorials: 남은 튜토리얼 또는 모의고사.
     exam-level-tasks: '시험 수준의 테스트나 새 시험 문제 {needed}개. 현재 {count}개입니다.'
     domains: '다음 영역마다 테스트 1개: {domains}'
     score: '예상 점수의 하한이 {needed}점 이상이어야 합니다. 현재 하한은 {low}점입니다.'
@@ -277,6 +282,7 @@ result:
   noHint: 아직 실수를 찾지 못했습니다. 힌트를 보려면 랩으로 마무리하세요.
   showAll: '{key} 모두 보기'
   inEditor: '편집기 {time}'
+  skippedTutorial: 도전 과제 통과, 튜토리얼은 건너뜀
   finishedIn: '{time} 만에 완료'
   exam:
     wonBack: '감점됐던 {count}개 해결'
@@ -343,11 +349,12 @@ slips:
 map:
   title: 역량
   domains: 영역
-  lostPoints: '감점됨'
-  star: 별 1~2개
-  threeStars: 3개 이상
-  notTried: 시도 안 함
-  gainedToday: 오늘 얻음
+  cells:
+    notYet: 아직
+    learned: 배움
+    practiced: 연습함
+    proven: 입증함
+    lostPoints: 감점됨
   drills:
     other: 짧은 시간제한 문제 {count}개
   test: 도움 없이 푸는 새 문제
@@ -355,7 +362,7 @@ map:
     other: 랩 {count}개 더 보기
   advice:
     tutorial: 튜토리얼로 시작하세요.
-    lab: 다음으로, 풀이 없이 랩을 해결하세요.
+    lab: 다음으로, 혼자서 랩을 해결하세요.
     test: '다음으로, 테스트를 치르세요. 예상 점수에 반영됩니다.'
     lostPoints: 지난 테스트에서 점수를 잃었습니다. 랩을 해결한 뒤 테스트를 다시 치르세요.
     passed: '이 역량의 최근 테스트에서 만점을 받았습니다.'
@@ -375,8 +382,15 @@ losses:
   retestFrom: '{date}부터 재테스트'
   noRetest: 이 릴리스에는 이 문제를 재테스트할 문제가 없습니다.
 
-stars:
-  overview: '연습으로 받은 별: {count}개. 예상 점수에는 반영되지 않습니다.'
+course:
+  title: 학습 과정
+  earlier: 앞선 튜토리얼
+  count: '{count}/{total}'
+  next: 다음
+  withHelp: 도움받음
+  testDue: 테스트 차례
+  testOn: '{weekday}요일 테스트'
+  more: '{count}개 더: {titles}'
 
 firstStart:
   intro: CKA(Certified Kubernetes Administrator) 시험을 연습하세요.
@@ -720,7 +734,7 @@ walkthrough:
   wait:
     other: 약 {count}초 기다리세요.
   copy: 직접 실행한 결과에서 {name} 값을 복사하세요.
-  reveal: 다음 단계에는 답의 일부가 있어 이번에는 별을 받지 못합니다. 볼까요?
+  reveal: 다음 단계에는 답의 일부가 있어 이번 시도는 연습으로 인정되지 않습니다. 볼까요?
 
 alternatives:
   mistakes: '다음과 같은 경우 감점됩니다:'
@@ -979,7 +993,7 @@ actions:
       help: 튜토리얼을 마치고 오브젝트 삭제
     testOut:
       label: 이미 알아요
-      help: 마지막 도전 과제로 갑니다. 통과하면 별 없이 튜토리얼을 마칩니다
+      help: 마지막 도전 과제로 갑니다. 통과하면 튜토리얼을 건너뜁니다
     teachMe:
       label: 처음부터 배우기
       help: 튜토리얼을 첫 단계부터 진행합니다
@@ -1336,7 +1350,7 @@ help:
   review: 명령 옆의 숫자는 그 명령으로 얻거나 잃은 점수입니다. ×는 통과하던 항목을 깨뜨린 명령, !는 실수나 실패한 명령입니다.
   atPrompt: 프롬프트에서
   menu: 모든 화면에서 {menuKey} 키를 누르면 사용 가능한 동작의 메뉴가 열립니다. 기능 키는 없어도 됩니다.
-  home: 큰 숫자는 100점 만점의 시험 예상 점수입니다. 요일 위의 점 하나는 그날의 성과 하나입니다. ●는 통과한 재테스트, 처음으로 혼자 해결한 주제, 처음 마친 튜토리얼이고, ○는 만회했거나 도움을 받아 처음 해결한 문제입니다. 풀이를 보면 성과가 되지 않습니다. 별은 연습량을 나타내며, 합격하는 데 모든 별이 필요하지는 않습니다. 튜토리얼을 마치거나 풀이 없이 문제를 해결하면 해당 역량마다 별을 하나 받습니다. 테스트나 시험 문제를 해결하면 별이 최소 세 개가 되고 다섯 번째 별도 받을 수 있습니다. 한 칸은 역량 하나입니다. ■는 별 3개 이상, □는 별 1~2개, ·는 별 없음, ×는 감점됨입니다. 오늘 별을 받은 칸은 청록색입니다. ×는 다시 연습할 때까지, 테스트에 두 번 연속 실패했다면 테스트를 해결할 때까지 남습니다. "나의 실수"는 최근 두 문제 이상에서 나온 실수와 수행하지 않은 항목입니다. Tab을 누르면 역량과, 만회하거나 재테스트할 문제가 나옵니다. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.
+  home: 큰 숫자는 100점 만점의 시험 예상 점수입니다. 요일 위의 점 하나는 그날의 성과 하나입니다. ●는 통과한 재테스트, 처음으로 혼자 해결한 주제, 처음 마친 튜토리얼이고, ○는 만회했거나 도움을 받아 처음 해결한 문제입니다. 풀이를 보면 성과가 되지 않습니다. 한 칸은 역량 하나입니다. □(배움)는 튜토리얼을 마쳤거나 도움받아 해결한 역량, ◧(연습함)는 혼자 해결한 역량, ■(입증함)는 최근 테스트에서 만점을 받은 역량이고, ×는 감점됨입니다. ×는 다시 연습할 때까지, 테스트에 두 번 연속 실패했다면 테스트를 해결할 때까지 남습니다. 입문자에게 튜토리얼이 남아 있는 동안에는 칸 대신 학습 과정이 나오고 예상 점수는 나오지 않습니다. 한 줄은 튜토리얼과 그 랩, 그 테스트입니다. "나의 실수"는 최근 두 문제 이상에서 나온 실수와 수행하지 않은 항목입니다. Tab을 누르면 역량과, 만회하거나 재테스트할 문제가 나옵니다. 예상 점수의 근거는 `cka-lab progress`로 볼 수 있습니다.
   steps: >-
     [►1]처럼 번호가 붙은 명령은 자동으로 입력할 수 있습니다. 내용을 확인한 뒤 Enter를 눌러 실행하세요. 다음 명령을 입력하면
     실행하지 않은 명령은 대체됩니다. 프롬프트에서 `cka-lab check`로도 단계를 채점할 수 있습니다.
@@ -1566,6 +1580,7 @@ tutorial:
   confirmRestart: 샌드박스 클러스터를 삭제하고 다시 시작할까요?
   repairs: '튜토리얼에서 변경한 내용이 아직 클러스터에 영향을 줍니다. 되돌리려면 샌드박스 터미널에서 다음 명령을 실행하세요.'
   connect: '이 단계는 {host} 호스트에서 실행합니다. 먼저 `ssh {host}` 명령을 실행하세요.'
+  wrongNamespace: 아직 완료되지 않았습니다. 명령이 `{used}` 네임스페이스를 사용했습니다. `-n {wanted}` 옵션을 지정하세요.
   unexpectedOutput: 아직 완료되지 않았습니다. 출력이 이 단계에서 기대한 것과 다릅니다. 힌트({hintKey})를 보세요.
   challenge: '명령을 직접 작성하세요. 힌트를 보려면 {hintKey} 키를 누르세요.'
   task: 도움 없이 직접 풀어 보세요.
@@ -1593,6 +1608,7 @@ tutorial:
     new: 시작 전
     started: '{n}/{of}단계'
     finished: 완료
+    skipped: 건너뜀
   finished:
     cleaned: 이 튜토리얼의 오브젝트를 샌드박스 클러스터에서 삭제했습니다.
   waiting: '기다리는 중: {what}.'
@@ -1927,6 +1943,7 @@ estimate:
   trend: 날짜별 예상 점수
   pass: '합격 {pass}'
   today: 오늘
+  afterTutorials: 모두 마치면 예상 점수가 나옵니다.
   testCount: 예상 점수까지 테스트 {count}/{total}개
   needsDomain: '예상 점수를 내려면 {domain} 테스트를 치르세요.'
   needsExamLevel: 시험 예상 점수를 내려면 테스트를 더 치르세요.
@@ -1939,8 +1956,8 @@ estimate:
     ready: 합격 유력
   next:
     withdrawn: '철회한 결과를 포함하면 {pass}점 미만일 수 있습니다.'
-    exam-minutes: 합격권에 들려면 시간제한 시험을 치르세요.
-    exam-score: 합격권에 들려면 시간제한 시험에 합격하세요.
+    exam-minutes: '{key} 키를 눌러 치르세요.'
+    exam-score: '{key} 키를 눌러 치르고 {pass}점을 받으세요.'
     domains: 합격권에 들려면 영역마다 테스트를 치르세요.
     exam-level-tasks: 합격권에 들려면 테스트를 더 치르세요.
     none: 실제 시험 결과로 보정한 값은 아닙니다.

@@ -36,7 +36,7 @@ const ruleHint = /Hint: the rule.*Menu *$/s;
 export const firstDay = '2027-01-04T10:00:00Z';
 const setGoal = ['plan', '2027-03-01', '--experience', 'new', '--minutes', '60'];
 
-/** A tick, a mistake, its cause, the rule, the repair, and the stars. */
+/** A tick, a mistake, its cause, the rule, the repair, and the levels. */
 const labSteps: readonly Step[] = [
   ['', /Labs/, 0],
   ['\r', /· 1\..*:~\$ *\n/s, 4],

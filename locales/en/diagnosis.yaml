@@ -211,4 +211,4 @@ hint:
   backup: You left {backup} among the static Pod manifests on {host}. The kubelet reads files with any extension, and runs this one instead of {original}. Move it out of the directory.
   actions: 'What to do: {actions}.'
   solution: Solution
-  solutionCost: If you open the solution, the lab earns no star this time.
+  solutionCost: If you open the solution, this attempt will not count as practiced.

@@ -201,4 +201,4 @@ hint:
   backup: '{host}의 스태틱 파드 매니페스트 디렉터리에 {backup} 파일을 남겨 두었습니다. kubelet은 확장자와 관계없이 파일을 읽으므로 {original} 대신 이 파일을 실행합니다. 디렉터리 밖으로 옮기세요.'
   actions: '할 일: {actions}.'
   solution: 풀이
-  solutionCost: 풀이를 열어 보면 이번에는 별을 받지 못합니다.
+  solutionCost: 풀이를 열어 보면 이번 시도는 연습으로 인정되지 않습니다.

@@ -84,7 +84,7 @@ export interface ExamRecord {
   notepad?: string;
 }
 
-/** The hard exam counts for skills and stars, but not for the estimate, the verdict or the schedule of mock exams. */
+/** The hard exam counts for skills, but not for the estimate, the verdict or the schedule of mock exams. */
 export const isHardExam = ({ exam }: Pick<ExamRecord, 'exam'>): boolean => exam === hardExam.id;
 
 /** Whether the task has earned points, or was displayed for at least a quarter of its target time. */

@@ -162,6 +162,12 @@ export interface Opened {
   position?: StepPosition;
 }
 
+/** A repair or a solution that the user has read outside an attempt, as in a review or an exam's report. */
+interface ShownAnswer {
+  lab: string;
+  at: Instant;
+}
+
 export const experienceLevels = ['new', 'some', 'exam-soon'] as const;
 
 /** The user's choices for the study plan. */
@@ -185,6 +191,8 @@ export interface UserProgress extends SavedTutorials {
   exams: ExamRecord[];
   /** Kept apart from `attempts`, because they count neither toward the estimate nor toward a skill. */
   finalChecks?: LabAttempt[];
+  /** The first one of each task and day. Releases up to 2.1.0 did not record them. */
+  shownAnswers?: ShownAnswer[];
   goal?: StudyGoal;
   /** By page ID: when the user last opened it as an item of the day's list. */
   readPages?: Record<string, Instant>;
@@ -346,6 +354,14 @@ export function mergeProgress(own: UserProgress, other: UserProgress): UserProgr
     labs: Object.fromEntries(names.map((name) => [name, recordFor(name)])),
     attempts,
     ...(other.finalChecks && { finalChecks: mergeAttempts(own.finalChecks ?? [], other.finalChecks) }),
+    ...(other.shownAnswers && {
+      shownAnswers: union(
+        own.shownAnswers ?? [],
+        other.shownAnswers,
+        ({ lab, at }) => `${lab} ${at}`,
+        (known) => known,
+      ),
+    }),
     drills: union(
       own.drills,
       other.drills,

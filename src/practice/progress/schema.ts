@@ -170,6 +170,7 @@ const schema = shape(
     readPages: { type: 'object', additionalProperties: count },
     attempts,
     finalChecks: attempts,
+    shownAnswers: each(shape({ lab: text, at: count })),
     drills: each(
       shape(
         { drill: text, at: count, done: bool, time: duration, keys: count },

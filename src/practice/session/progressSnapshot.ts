@@ -15,22 +15,21 @@ import {
   isTakingCourse,
   listDayFacts,
   listGains,
+  listPracticeDays,
   listRecurringSlips,
-  listSkillChanges,
-  listTriedSkills,
+  listTutorialStandings,
   minEstimateTasks,
   type PlanItem,
   parseDay,
   planSlipPractice,
   type Readiness,
   type RecurringSlip,
-  type SkillChange,
   type SkillStep,
   type StudyModel,
   type TutorialCount,
+  type TutorialStanding,
 } from '../progress/study/index.ts';
 import { type LossView, listOpenLosses } from './lossView.ts';
-import { listPracticeDays } from './progressView.ts';
 
 export interface DailyEstimate {
   date: string;
@@ -56,7 +55,6 @@ export class ProgressSnapshot {
   readonly slips: readonly RecurringSlip[];
   readonly losses: readonly LossView[];
   private knownGains: readonly Gain[] | undefined;
-  private knownTried: ReadonlySet<string> | undefined;
 
   constructor(private readonly model: StudyModel) {
     this.readiness = computeReadiness(model);
@@ -73,12 +71,6 @@ export class ProgressSnapshot {
 
   get todaysGains(): Gain[] {
     return this.gains.filter(({ day }) => day === this.today);
-  }
-
-  /** The IDs of the skills that the user has tried. */
-  get tried(): ReadonlySet<string> {
-    this.knownTried ??= listTriedSkills(this.model);
-    return this.knownTried;
   }
 
   findSlipPractice(slip: RecurringSlip): PlanItem {
@@ -132,9 +124,9 @@ export class ProgressSnapshot {
     return [...earlier, { date: formatDay(today), expected: this.readiness.expected }];
   }
 
-  /** All skills, with the stars that they have gained today. */
-  listTodaysChanges(): SkillChange[] {
-    return listSkillChanges(this.model, { kind: 'day' });
+  /** Undefined after a beginner's last tutorial, and for other users. */
+  listCourse(): TutorialStanding[] | undefined {
+    return isTakingCourse(this.model) ? listTutorialStandings(this.model) : undefined;
   }
 
   listDayFacts(): DayFact[] {

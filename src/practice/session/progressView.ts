@@ -17,7 +17,7 @@ import {
   groupRunsByDrill,
   isLabDue,
   type LabRecommendation,
-  listDecidedTasks,
+  listPracticeDays,
   listRecurringSlips,
   type RecurringSlip,
   type StudyModel,
@@ -130,15 +130,6 @@ export function computeStreak(days: readonly number[], today: number): Streak {
     last = day;
   }
   return { days: last >= today - 1 ? run : 0, longest, today: last === today };
-}
-
-/** Skipping a drill or abandoning an exam is not practice. */
-export function listPracticeDays({ progress, tutorialResults, sources, now }: StudyModel): number[] {
-  const drills = progress.drills.filter(({ done }) => done);
-  const exams = progress.exams.filter((exam) => listDecidedTasks(exam).length > 0);
-  return [...progress.attempts, ...(progress.finalChecks ?? []), ...drills, ...exams, ...tutorialResults].map(
-    ({ at }) => sources.day(Math.min(at, now)),
-  );
 }
 
 function computeDomainProgress(labs: readonly Lab[], model: StudyModel): DomainProgress[] {

@@ -49,3 +49,14 @@ it('reviews, retries, lists and deletes an attempt', () => {
   );
   expect(run('cka-lab review delete --all; cka-lab review list --json')).toBe('Deleted 1 record.\n[]\n');
 });
+
+it('counts a repair that a review has printed as help for the next attempt', () => {
+  const user = new ShippedUser(Date.now());
+  onTestFinished(() => user.leave());
+  const start = 'cka-lab start gen-rbac-1-1; kubectl delete clusterrolebinding alder';
+  const bind = 'kubectl create rolebinding alder --clusterrole=alder --group=finance';
+
+  expect(user.type(`${start}; ${bind}; cka-lab stop --yes; cka-lab review`).stdout).toContain('\nRepair');
+  user.type(`${start}; ${bind} -n lagoon; cka-lab check`);
+  expect(user.type('cka-lab progress').stdout).toMatch(/^ {2}Roles and bindings +□ learned/m);
+});

@@ -46,7 +46,7 @@ it('leads the result of a won retest with its gain', async () => {
     ]
   `);
   expect(describeTestResult(session, session.opened(), true)).toMatchInlineSnapshot(
-    `"0 → 100: you can now do this without help. You had recently seen a task like this one, so this test does not change your estimate. It earns 3 stars."`,
+    `"0 → 100: you can now do this without help. You had recently seen a task like this one, so this test does not change your estimate. "Roles and bindings" is now proven."`,
   );
 });
 

@@ -343,7 +343,7 @@ export function fakeProgress(labs: readonly Lab[]): ProgressTracker {
     tomorrow: () => unused.tomorrow(),
     snapshot: () => unused.snapshot(),
     changesOf: unused.changesOf.bind(unused),
-    countTutorials: () => ({ count: 4, total: 13 }),
+    countTutorials: () => ({ count: 4, skipped: 0, total: 13 }),
     slipsOfOpenLab: () => unused.slipsOfOpenLab(),
     slipsOfExam: (at: number) => unused.slipsOfExam(at),
     findLessonAfter: () => undefined,

@@ -133,8 +133,9 @@ it('ends the text of a finished day with its gains', () => {
   const readEnd = () => formatPlan(progress.plan(), style, () => progress.snapshot().todaysGains).split('\n\n')[2];
   const [first, ...rest] = progress.plan().items.filter(isPending);
 
-  student.complete(first!);
   expect(readEnd()).toBeUndefined();
+  student.complete(first!);
+  expect([student.progress.plan().minutesLeft <= 5, readEnd()]).toEqual([true, expect.stringContaining('new ━')]);
   for (const item of rest) student.complete(item);
   expect(readEnd()).toMatchInlineSnapshot(`
     "Gained today

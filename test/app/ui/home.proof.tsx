@@ -107,6 +107,42 @@ it('gives each day its dots, and marks a lost test by its score and its repair',
   ]);
 });
 
+/** Skips the second tutorial, needs a hint in the first lab, and loses the first test. */
+function createBeginner(): Student {
+  const student = new Student({}, readBuiltInCatalog());
+  const skipped = student.store.tutorials()[1]!.id;
+  student.progress.setGoal({ experience: 'new', minutes: 45 });
+  student.store.changeProgress((draft) => {
+    draft.tutorials = { [skipped]: { isTestingOut: true } };
+  });
+  for (const [i, item] of student.progress.plan().items.entries())
+    if (i === 2) student.attempt(item.id, { hints: 1 });
+    else student.complete(item);
+
+  student.sleep();
+  student.study(2);
+  student.test(student.progress.plan().items[0]!.id, { points: 45 });
+  return student;
+}
+
+it.each([
+  [80, 24, 'en'],
+  [120, 36, 'en'],
+  [80, 24, 'ko'],
+  [50, 30, 'en'],
+])('shows a beginner the course instead of the bars at %dx%d in %s', async (columns, rows, language) => {
+  const { frame } = await openHome(createBeginner(), columns, rows, language);
+  expect(frame()).toMatchSnapshot();
+});
+
+it('shows the gains of a day whose last short row is left', async () => {
+  const student = new Student({}, readBuiltInCatalog());
+  student.progress.setGoal({ experience: 'new', minutes: 45 });
+  for (const item of student.progress.plan().items.slice(0, -1)) student.complete(item);
+  const { frame } = await openHome(student, 80, 24);
+  expect(frame()).toMatch(/ Gained today ─.* Today ─.* 4 min left\n.* Course ─/s);
+});
+
 it('counts skills after the first exam, and says what the estimate needs', async () => {
   const student = new Student();
   student.progress.setGoal({ experience: 'some' });
@@ -176,7 +212,7 @@ it.each([
   [140, 40],
 ])('selects a domain, a skill and an exercise with the mouse at %dx%d', async (columns, rows) => {
   const student = new Student();
-  student.progress.setGoal({ experience: 'new' });
+  student.progress.setGoal({ experience: 'some' });
   const { frame, type } = await openHome(student, columns, rows);
   const click = async (text: string): Promise<void> => {
     const lines = frame().split('\n');
@@ -221,11 +257,7 @@ it.each<[string, Partial<Readiness>, string[]]>([
   [
     'no timed exam',
     { missing: [{ kind: 'exam-score', score: 50, needed: 66 }] },
-    [
-      '     Estimated score (70 to 90)',
-      '80   Needs a timed exam · To be likely to pass, pass a timed exam.',
-      highScale,
-    ],
+    ['     Estimated score (70 to 90)', '80   Needs a timed exam · Press 5 to take one, and score 66.', highScale],
   ],
   [
     'withdrawn results',

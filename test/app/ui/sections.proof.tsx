@@ -77,7 +77,7 @@ it.each([
 });
 
 it('converts marks and lines, and keeps letters', () => {
-  expect(toAscii('· ○ ★☆ ■! ✓ × ▌ ● ╭─━┃┼╯ ↑↓ … 파드 é')).toBe('. o *. #! v x > * +-=|++ ^v . 파드 é');
+  expect(toAscii('· ○ □◧ ■! ✓ × ▌ ● ╭─━┃┼╯ ↑↓ … 파드 é')).toBe('. o o+ #! v x > * +-=|++ ^v . 파드 é');
   expect(renderLargeNumber(50.9, createTheme(0))).toEqual(['█▀▀▀ ▄▀▀▄', '▀▀▀▄ █  █', '▀▄▄▀ ▀▄▄▀']);
   expect(renderLargeNumber(61, { ...createTheme(0), isAscii: true })).toEqual(['  ', '\x1b[1m61\x1b[22m', '  ']);
 });

@@ -29,9 +29,9 @@ it('asks for the solution only once, and adds a step only while it is open', asy
   expect(frame()).toMatchSnapshot();
 });
 
-/** The storage skill gains a star, and the estimate rises. */
+/** The storage skill rises a level, and the estimate rises. */
 function fakeChanges({ progress }: Session, isTest: boolean): void {
-  const skill = { id: 'claims', title: 'Claims', domain: 'storage', stars: 3, gain: 1, isInvolved: true } as const;
+  const skill = { id: 'claims', title: 'Claims', from: 'learned', level: isTest ? 'proven' : 'practiced' } as const;
   const estimate = { before: { expected: 61, low: 53, high: 69 }, after: { expected: 63, low: 55, high: 71 } };
   progress.changesOf = () => ({ skills: [skill], best: 190_000, wonBack: 0, ...(isTest && { estimate }) });
   progress.describeTest = () => ({ isEvidence: true });

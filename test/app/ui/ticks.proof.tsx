@@ -129,7 +129,7 @@ it('ticks typed work, holds back what was true from the start, and offers the re
   expect(shown()).toMatchSnapshot('solved');
 
   await type('\r');
-  expect(frame()).toMatch(/✓ Solved in .*Your first solved lab, without hints\n +\+1 ★ +ConfigMaps ★☆☆☆☆\n/s);
+  expect(frame()).toMatch(/✓ Solved in .*Your first solved lab, without hints\n +◧ ConfigMaps: not yet → practiced\n/s);
 });
 
 it('offers Enter only when no command would get it', async () => {
@@ -180,7 +180,7 @@ it('queues only the newest state, and records the solve once, with the time of i
 
   await type(keys.f2);
   expect(saved()).toEqual([[100, 2]]);
-  expect(frame()).toContain('+1 ★');
+  expect(frame()).toContain('◧ ConfigMaps: not yet → practiced');
 });
 
 type LabWindow = Awaited<ReturnType<typeof openLab>>;

@@ -34,7 +34,7 @@ globalThis.Date = class extends Date {
 }
 
 const f6 = '\x1b[17~';
-const filledCells = /Workloads & Scheduling +□ □( ·)+ *\n/;
+const filledCells = /Workloads & Scheduling +◧ ◧( ·)+ *\n/;
 
 it.skipIf(!pty || process.platform === 'win32')(
   'fills cells and keeps the list on the first day, and has a new list on the second',
@@ -65,8 +65,8 @@ it.skipIf(!pty || process.platform === 'win32')(
     await first.press('k -n studio rollout undo deploy leaflet --to-revision=3\r', 'rolled back');
     await first.see('✓ 1. ');
     await first.press('echo 6 > ~/revision.txt\r', /✓ Solved.*Enter {2}Result/s);
-    await first.press('\r', /\+2 ★ +Deployments ★☆☆☆☆ +Rollouts ★☆☆☆☆.*F6 Home/s);
-    await first.press(f6, /✓ Lab +Roll back.*□ □ .*Menu/s);
+    await first.press('\r', /◧ Rollouts: not yet → practiced +◧ Deployments: not yet → practiced.*F6 Home/s);
+    await first.press(f6, /✓ Lab +Roll back.*◧ ◧ .*Menu/s);
     expect(first.seen()).toMatch(filledCells);
     expect(first.listItems('Today')).toEqual(planned);
     first.child.write('q');

@@ -41,12 +41,19 @@ import type { AddCommand } from './types.ts';
 import { createYesOption } from './yesOption.ts';
 
 /** Also diagnoses the tasks, which takes some seconds the first time. */
+/** Call for a task that is printed with its diagnosis. */
+function recordRepairShown({ reviews }: Pick<Session, 'reviews'>, { lab, diagnosis, chain }: TaskReport): void {
+  if (diagnosis?.repair.length || chain) reviews.recordAnswerShown(lab);
+}
+
 function readReport(n: number | undefined): ExamReport {
   const { exam, reviews } = openDiagnosedSession();
   const report = exam.report(n);
   const diagnoses = completeDiagnoses(reviews.openExamDiagnoses(report));
   // The slips that they have found are part of the report.
-  return addDiagnoses(diagnoses.size > 0 ? exam.report(report.number) : report, diagnoses);
+  const diagnosed = addDiagnoses(diagnoses.size > 0 ? exam.report(report.number) : report, diagnoses);
+  for (const task of diagnosed.tasks) recordRepairShown({ reviews }, task);
+  return diagnosed;
 }
 
 /** Prints the score at once, and each task as soon as it is diagnosed. */
@@ -59,7 +66,9 @@ function printReport(n: number | undefined, style: TextStyle, isBrief: boolean):
     const single = { ...report, tasks: [task] };
     const found = completeDiagnoses(reviews.openExamDiagnoses(single));
     for (const [number, diagnosis] of found) diagnoses.set(number, diagnosis);
-    return addDiagnoses(single, found).tasks[0] ?? task;
+    const diagnosed = addDiagnoses(single, found).tasks[0] ?? task;
+    recordRepairShown({ reviews }, diagnosed);
+    return diagnosed;
   }
   function complete(): ExamReport {
     const pending = reviews.openPendingDiagnoses();

@@ -6,6 +6,7 @@ import type { AttemptReview } from '#practice/session/review/index.ts';
 import { openSession } from '../../session/diskSessionStore.ts';
 import { showStatus, writeOut } from '../../system/stdio.ts';
 import { renderAlternatives } from '../../ui/text/alternatives.ts';
+import { showsRepair } from '../../ui/text/diagnosis.ts';
 import { formatCount } from '../../ui/text/inlineText.ts';
 import { detectOutputStyle, inEnglish } from '../text/outputStyle.ts';
 import { attemptListJson, formatAttemptList, formatReview, reviewJson } from '../text/reviewText.ts';
@@ -31,6 +32,12 @@ function gradeWithProgress(session: Session, id: number): AttemptReview {
   } finally {
     showStatus('');
   }
+}
+
+/** Whether the review of an unsolved attempt has its repair or the cause of its fault. As JSON, it also has the solution. */
+function revealsAnswer({ points, solution, diagnosis, chain, faults }: AttemptReview, { json = false }): boolean {
+  if (points === 100 || solution === null) return false;
+  return json || showsRepair(diagnosis) || chain !== null || faults.length > 0;
 }
 
 function retry(session: Session, id: number, command: number): void {
@@ -80,6 +87,7 @@ export const review: AddCommand = (program) => {
       if (options.retry !== undefined) return retry(session, id, options.retry);
       if (options.solution) return printSolution(session, id);
       const result = gradeWithProgress(session, id);
+      if (revealsAnswer(result, options)) session.reviews.recordAnswerShown(result.lab);
       writeOut(options.json ? reviewJson(result) : formatReview(result, detectOutputStyle()));
     });
   command

@@ -11,21 +11,21 @@ import type { AddCommand } from './types.ts';
 
 function formatTutorialList(tutorials: readonly TutorialSummary[]): string {
   const { theme } = detectOutputStyle();
-  const rows = tutorials.map(({ tutorial, state, step }) => {
+  const rows = tutorials.map(({ tutorial, state, step, isSkipped }) => {
     const { id, title, minutes, steps } = tutorial;
     const status = {
       new: '',
       started: theme.warning(`step ${step} of ${steps.length}`),
-      finished: theme.success('finished'),
+      finished: isSkipped ? 'skipped' : theme.success('finished'),
     };
     return [`${theme.strong(id)} `, `${title} `, String(minutes), status[state]];
   });
   return formatTable(rows, { head: ['TUTORIAL ', 'TITLE ', 'MIN ', 'STATUS'].map(theme.quiet) });
 }
 
-const tutorialFields = ({ tutorial, state, step, finishedAt }: TutorialSummary, lab = tutorial.lab) => {
+const tutorialFields = ({ tutorial, state, step, finishedAt, isSkipped }: TutorialSummary, lab = tutorial.lab) => {
   const { id, title, summary, minutes, skills, drills, steps } = tutorial;
-  const progress = { state, step: step ?? null, finishedAt: finishedAt ?? null };
+  const progress = { state, step: step ?? null, finishedAt: finishedAt ?? null, skipped: isSkipped ?? false };
   return { id, title, summary, minutes, skills, drills, lab, steps: steps.length, ...progress };
 };
 

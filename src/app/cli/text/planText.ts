@@ -5,6 +5,7 @@ import {
   findAdvisedMinutes,
   findExamMinutes,
   type Gain,
+  isDayEnding,
   isPending,
   isRequired,
   nameExam,
@@ -110,7 +111,7 @@ function formatGains(gains: readonly Gain[], output: OutputStyle): string[] {
   return renderSection(style.translations.format('gains.title'), rows, style);
 }
 
-/** `listGains` returns today's gains, and is called only if the day is finished. */
+/** `listGains` returns today's gains, and is called only at the end of the day. */
 export function formatPlan(plan: StudyPlan, style: OutputStyle, listGains: () => readonly Gain[] = () => []): string {
   const { theme, width } = style;
   const { items, mockExams } = plan;
@@ -129,7 +130,7 @@ export function formatPlan(plan: StudyPlan, style: OutputStyle, listGains: () =>
     ),
     ...items.flatMap((item) => formatItem(item, pending.indexOf(item) + 1, style)),
     ...(isLonger ? [wrap('The exam is longer than your daily time, so set aside extra time for it.')] : []),
-    ...(required.length === 0 ? formatGains(listGains(), style) : []),
+    ...(required.length === 0 || isDayEnding(plan) ? formatGains(listGains(), style) : []),
     ...(mockExams.length > 0
       ? ['', theme.strong('Mock exams'), ...mockExams.map((exam) => `  ${exam.date}  ${nameExam(exam)}`)]
       : []),

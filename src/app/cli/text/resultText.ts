@@ -3,10 +3,8 @@
 import { findSequel, type OpenLab, type RepairProgress, rulesOf, type Session } from '#practice/session/index.ts';
 import { loadTranslations } from '../../content/translations.ts';
 import { formatGain } from '../../ui/text/gains.ts';
-import { formatCount } from '../../ui/text/inlineText.ts';
 import { describeFailedRetest } from '../../ui/text/losses.ts';
 import { listSlipNotes } from '../../ui/text/slips.ts';
-import { sumGains } from '../../ui/text/stars.ts';
 
 const describeSlips = ({ progress }: Session, passed: boolean): string[] =>
   listSlipNotes(progress.slipsOfOpenLab(), passed, loadTranslations('en')).map(({ text }) => text);
@@ -48,7 +46,7 @@ export function describeTestResult(session: Session, { lab }: OpenLab, passed: b
   const { isEvidence, failedRetest } = session.progress.describeTest(lab.id);
   const changes = passed ? session.progress.changesOf({ kind: 'test', id: lab.id }) : undefined;
   const won = changes?.gain?.kind === 'closedLoss' ? changes.gain : undefined;
-  const gain = changes ? sumGains(changes.skills) : 0;
+  const proven = changes?.skills.filter(({ level, from }) => level === 'proven' && from) ?? [];
   return [
     ...(won ? [`${formatGain(won, loadTranslations('en'))}: you can now do this without help.`] : []),
     ...(failedRetest ? [describeFailedRetest(failedRetest, loadTranslations('en'))] : []),
@@ -56,7 +54,7 @@ export function describeTestResult(session: Session, { lab }: OpenLab, passed: b
     isEvidence
       ? 'This test counts toward your estimate.'
       : 'You had recently seen a task like this one, so this test does not change your estimate.',
-    ...(gain > 0 ? [`It earns ${formatCount(gain, 'star')}.`] : []),
+    ...proven.map(({ title }) => `"${title}" is now proven.`),
     ...(passed
       ? []
       : [

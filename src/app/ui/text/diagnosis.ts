@@ -51,9 +51,12 @@ export const renderRepairStep = ({ text, command, edit = [] }: RepairStep, style
   ...renderEditDiff(edit, style),
 ];
 
+export const showsRepair = (diagnosis: Diagnosis | undefined): boolean =>
+  diagnosis !== undefined && diagnosis.kind !== 'unfinished' && diagnosis.repair.length > 0;
+
 /** The repair of unfinished work is a part of the solution, which a report shows only on request. */
 export function renderRepair(diagnosis: Diagnosis | undefined, style: TextStyle): string[] {
-  if (diagnosis?.kind === 'unfinished') return [];
+  if (!showsRepair(diagnosis)) return [];
   const lines = diagnosis?.repair.flatMap((step) => renderRepairStep(step, { ...style, width: style.width - 2 })) ?? [];
   const label = style.theme.strong(style.translations.format('diagnosis.label.repair'));
   return lines.length > 0 ? [label, ...lines.map((line) => `  ${line}`)] : [];

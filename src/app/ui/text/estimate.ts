@@ -10,9 +10,11 @@ import {
   type StudyPlan,
 } from '#practice/progress/study/index.ts';
 import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
+import { sections } from '../frame/sections.ts';
+import { describeTutorialCount } from './course.ts';
 import { formatMonthDay } from './dates.ts';
 import { renderBar, renderLargeNumber, renderLargeTick } from './glyphs.ts';
-import { nameVerdict } from './readiness.ts';
+import { awaitsTutorials, nameVerdict } from './readiness.ts';
 import { renderEstimateScale } from './scales.ts';
 import { type TextStyle, wrapText } from './textStyle.ts';
 import { alignLeftRight, fitToWidth, widthOf } from './width.ts';
@@ -55,14 +57,22 @@ function renderWait(
   emphasize: (text: string) => string = String,
 ): string[] {
   const { theme, translations, width } = style;
-  const renderCount = (key: string, params: { count: number; total: number }): string[] => [
-    ...wrapText(translations.format(key, params), width).map((line) => emphasize(line)),
-    renderBar(params.count / params.total, Math.min(maxBarWidth, width - 2), theme),
+  const renderCount = (text: string, count: number, total: number): string[] => [
+    ...wrapText(text, width).map((line) => emphasize(line)),
+    renderBar(count / total, Math.min(maxBarWidth, width - 2), theme),
   ];
-  if (courseProgress) return renderCount('home.tutorialCount', courseProgress);
+
+  // Beside the tick of a finished day, a wrapped note would push out the course.
+  const note = translations.format('estimate.afterTutorials');
+  if (courseProgress && awaitsTutorials(readiness))
+    return [
+      ...renderCount(describeTutorialCount(courseProgress, translations), courseProgress.count, courseProgress.total),
+      ...(widthOf(note) <= width ? [theme.quiet(note)] : []),
+    ];
 
   const count = readiness.unseen.tasks + readiness.skipped;
-  if (count < minEstimateTasks) return renderCount('estimate.testCount', { count, total: minEstimateTasks });
+  const total = minEstimateTasks;
+  if (count < total) return renderCount(translations.format('estimate.testCount', { count, total }), count, total);
 
   const [domain] = readiness.missing.flatMap((gap) => (gap.kind === 'domains' ? gap.domains : []));
   const need = domain
@@ -76,7 +86,8 @@ function renderVerdict({ readiness, isExamDay }: Standing, { theme, translations
   const gap = readiness.missing[0]?.kind ?? 'none';
   const verdict = { text: translations.format(`estimate.verdicts.${nameVerdict(readiness)}`), style: theme.strong };
   const hasAdvice = gap === 'none' || gap === 'withdrawn' || (gap !== 'score' && !isExamDay);
-  const advice = hasAdvice ? ` · ${translations.format(`estimate.next.${gap}`, { pass: readiness.pass })}` : '';
+  const params = { pass: readiness.pass, key: sections.indexOf('exams') + 1 };
+  const advice = hasAdvice ? ` · ${translations.format(`estimate.next.${gap}`, params)}` : '';
   return wrapSpans([verdict, { text: advice, style: theme.quiet }], width);
 }
 

@@ -1,6 +1,6 @@
 // The app's marks, cells, bars and large digits. Screens always draw these glyphs, and `toAscii` converts a whole frame
 // for terminals that draw them badly.
-import { maxStars } from '#practice/progress/study/index.ts';
+import type { SkillLevel } from '#practice/progress/study/index.ts';
 import type { Theme } from './theme.ts';
 
 type GlyphStyle = (text: string) => string;
@@ -25,23 +25,22 @@ export function renderMark(name: MarkName, theme: Theme): string {
 }
 
 /** In the order in which they fill a bar. */
-export const cellKinds = ['threeStars', 'star', 'lostPoints', 'noStar'] as const;
+export const cellKinds = ['proven', 'practiced', 'learned', 'lostPoints', 'notYet'] as const;
 
-export type CellKind = (typeof cellKinds)[number];
+export type CellKind = SkillLevel | 'lostPoints';
 
-/** Renders a skill's cell in the bar of its domain. Its shape shows the kind without colors. */
-export function renderCell(kind: CellKind, theme: Theme, color = theme.success): string {
-  if (kind === 'threeStars' || kind === 'star') return color(kind === 'star' ? '□' : '■');
-  return renderMark(kind === 'lostPoints' ? 'failed' : 'none', theme);
+const levelGlyphs = { learned: '□', practiced: '◧', proven: '■' };
+
+/** Renders a skill's cell. Its shape shows the kind without colors. */
+export function renderCell(kind: CellKind, theme: Theme): string {
+  if (kind === 'lostPoints' || kind === 'notYet') return renderMark(kind === 'lostPoints' ? 'failed' : 'none', theme);
+  return theme.success(levelGlyphs[kind]);
 }
 
 export const renderGainMark = (isFull: boolean, theme: Theme): string => theme.success(isFull ? '●' : '○');
 
 export const renderArrow = (length: number, isHeavy: boolean, theme: Theme): string =>
   theme.success(length > 1 ? `${(isHeavy ? '━' : '─').repeat(length - 1)}►` : '→');
-
-export const renderStars = (stars: number, theme: Theme, total = maxStars): string =>
-  theme.success('★'.repeat(stars)) + theme.quiet('☆'.repeat(total - stars));
 
 /** `fraction` is from 0 to 1. The empty part is a thin line, so the bar is also readable without colors. */
 export function renderBar(fraction: number, width: number, theme: Theme, style = theme.accent): string {
@@ -80,16 +79,16 @@ export const markOfPoints = (points: number): 'passed' | 'partial' | 'failed' =>
 
 /** Each ASCII character replaces a glyph of the same width, so the layout does not change. */
 const glyphsByAscii: Readonly<Record<string, string>> = {
-  '.': '·…☆',
+  '.': '·…',
   o: '○□',
-  '+': '▸',
+  '+': '▸◧',
   '#': '■█',
   v: '✓↓▼',
   x: '×',
   '>': '▌→►▶›»↳',
   '<': '←◀‹«',
   '^': '↑▲',
-  '*': '●•★',
+  '*': '●•',
   '-': '▾─╴╶┄╌–—−',
   '=': '━╸╺═',
   '|': '│┃║╵╷╹╻┆',
@@ -103,4 +102,4 @@ const asciiByGlyph = new Map(
 
 /** Replaces marks and lines. Any other corner or junction becomes `+`, and the letters of all languages are kept. */
 export const toAscii = (text: string): string =>
-  text.replace(/[\u00a1-\u25ff✓★☆]/g, (glyph) => asciiByGlyph.get(glyph) ?? (/[─-╿]/.test(glyph) ? '+' : glyph));
+  text.replace(/[\u00a1-\u25ff✓]/g, (glyph) => asciiByGlyph.get(glyph) ?? (/[─-╿]/.test(glyph) ? '+' : glyph));

@@ -1,9 +1,10 @@
 // Renders the user's progress for `cka-lab progress`.
 
-import { type Readiness, type StudyCalendar, sumStars } from '#practice/progress/study/index.ts';
+import type { Readiness, StudyCalendar } from '#practice/progress/study/index.ts';
 import type { ProgressOverview } from '#practice/session/index.ts';
 import { formatLocalDate } from '../../system/localTime.ts';
 import { chartMarks, hasTrend, renderChart } from './chart.ts';
+import { describeLevelCounts } from './levels.ts';
 import {
   renderAdvice,
   renderDomainScore,
@@ -68,7 +69,7 @@ export function renderOverview(overview: ProgressOverview, chartHeight: number, 
     '',
     ...(hasTrend(overview) ? [...renderChart(overview, chartHeight, style), ''] : []),
     ...renderExamDates(plan, style),
-    ...wrapText(translations.format('stars.overview', { count: sumStars(readiness.skills) }), width),
+    ...wrapText(describeLevelCounts(readiness, translations), width),
     ...wrapText(describeStreak(streak, style), width),
     ...describeDrills(overview, style).flatMap((text) => wrapText(text, width)),
     ...renderEvidence(readiness, style),
@@ -81,7 +82,8 @@ export function renderOverview(overview: ProgressOverview, chartHeight: number, 
 }
 
 /** Each domain, followed by its skills. */
-export function renderSkillTable({ domains, skills }: Readiness, style: TextStyle): string[] {
+export function renderSkillTable(readiness: Readiness, style: TextStyle): string[] {
+  const { domains, skills } = readiness;
   const { theme, translations, width } = style;
   const renderRow = (title: string, score: string): string => alignLeftRight(title, score.trimStart(), width);
 
@@ -89,7 +91,10 @@ export function renderSkillTable({ domains, skills }: Readiness, style: TextStyl
     .toSorted((a, b) => b.weight - a.weight)
     .flatMap((domain) => [
       '',
-      renderRow(theme.strong(formatDomainTitle(translations, domain.domain)), renderDomainScore(domain, style)),
+      renderRow(
+        theme.strong(formatDomainTitle(translations, domain.domain)),
+        renderDomainScore(readiness, domain, style),
+      ),
       ...sortSkills(skills.filter((skill) => skill.domain === domain.domain)).map((skill) =>
         renderRow(`  ${formatSkillTitle(translations, skill)}`, renderSkillScore(skill, style)),
       ),

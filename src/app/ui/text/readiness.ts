@@ -2,15 +2,18 @@
 import type { Translations } from '#practice/i18n/index.ts';
 import {
   type DomainReadiness,
+  isProven,
+  levelOf,
   minEstimateTasks,
   type Readiness,
   type ReadinessGap,
+  skillLevels,
 } from '#practice/progress/study/index.ts';
-import { renderBar, renderStars } from './glyphs.ts';
-import { renderLostPoints } from './skillBars.ts';
+import { renderBar, renderCell } from './glyphs.ts';
+import { renderNamedCell } from './levels.ts';
 import { renderBullets, renderSection, type TextStyle, wrapText } from './textStyle.ts';
 import { formatDomainTitle, formatSkillTitle } from './titles.ts';
-import { alignRight } from './width.ts';
+import { alignRight, fitToWidth, widthOf } from './width.ts';
 import { wrapSpans } from './wrap.ts';
 
 type SkillReadiness = Readiness['skills'][number];
@@ -39,6 +42,9 @@ export function renderEstimate(readiness: Readiness, style: TextStyle): string[]
   const { verdict, expected, low, high, pass, missing } = readiness;
   const { theme, translations, width } = style;
   if (verdict === 'unknown' || expected === null || low === null || high === null) {
+    const [gap] = missing;
+    if (gap?.kind === 'tutorials') return wrapText(translations.format('progress.needs.tutorials', gap), width);
+
     const domains = missing.flatMap((gap) => (gap.kind === 'domains' ? gap.domains : []));
     const titles = domains.map((domain) => translations.format(`home.domains.${domain}`)).join(', ');
     const name = domains.length === readiness.domains.length ? 'all' : domains.length > 0 ? 'domains' : 'level';
@@ -72,15 +78,29 @@ const renderScore = (text: string, fraction: number | undefined, { theme }: Text
     ? theme.quiet(alignRight(text, scoreWidth)) + ' '.repeat(2 + barWidth)
     : `${alignRight(text, scoreWidth)}  ${renderBar(fraction, barWidth, theme)}`;
 
-export const renderDomainScore = ({ expected, weight }: DomainReadiness, style: TextStyle): string =>
-  expected === null
+export const awaitsTutorials = ({ missing }: Readiness): boolean => missing.some(({ kind }) => kind === 'tutorials');
+
+/** Empty during a beginner's course, in which a domain has no points although it may have tests. */
+export function renderDomainScore(
+  readiness: Readiness,
+  { expected, weight }: DomainReadiness,
+  style: TextStyle,
+): string {
+  if (awaitsTutorials(readiness)) return '';
+  return expected === null
     ? renderScore(style.translations.format('progress.untested'), undefined, style)
     : renderScore(style.translations.format('progress.points', { expected, weight }), expected / weight, style);
+}
+
+/** The strength omits most retests, and starts at the level of the domain. It could therefore contradict a proof. */
+const hasPercentage = (skill: SkillReadiness): boolean => skill.tested && !isProven(skill);
 
 export function renderSkillScore(skill: SkillReadiness, style: TextStyle): string {
-  const { tested, strength, stars, hasLostPoints } = skill;
-  const name = (hasLostPoints ? `${renderLostPoints(style)} ` : '') + renderStars(stars, style.theme);
-  return tested
+  const { strength, hasLostPoints } = skill;
+  const levelWidth = Math.max(...skillLevels.map((level) => widthOf(renderNamedCell(level, style))));
+  const level = fitToWidth(renderNamedCell(levelOf(skill), style), levelWidth);
+  const name = hasLostPoints ? `${renderCell('lostPoints', style.theme)} ${level}` : level;
+  return hasPercentage(skill)
     ? renderScore(`${name} ${alignRight(`${strength}%`, 4)}`, strength / 100, style)
     : name + ' '.repeat(' 100%  '.length + barWidth);
 }
@@ -88,9 +108,13 @@ export function renderSkillScore(skill: SkillReadiness, style: TextStyle): strin
 export const renderSkillLegend = ({ theme, translations, width }: TextStyle): string[] =>
   wrapText(translations.format('progress.skillLegend'), width).map(theme.quiet);
 
-/** The tested skills come first, starting with the weakest. */
+/** The skills with a percentage come first, starting with the weakest, and then the others from the highest level. */
 export const sortSkills = (skills: readonly SkillReadiness[]): SkillReadiness[] =>
-  skills.toSorted((a, b) => Number(b.tested) - Number(a.tested) || (a.tested ? a.strength - b.strength : 0));
+  skills.toSorted(
+    (a, b) =>
+      Number(hasPercentage(b)) - Number(hasPercentage(a)) ||
+      (hasPercentage(a) ? a.strength - b.strength : skillLevels.indexOf(levelOf(b)) - skillLevels.indexOf(levelOf(a))),
+  );
 
 /** A smaller loss is within the error of the pace. */
 const minLostToPace = 3;

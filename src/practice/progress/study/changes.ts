@@ -1,30 +1,28 @@
-// What a task, a tutorial, an exam or a day has changed: the stars of skills, and the estimate.
+// What a task, a tutorial or an exam has changed: the levels of skills, and the estimate.
 import type { Instant } from '#lib/sim/index.ts';
 import type { Skill } from '../../labs/index.ts';
 import type { ScoreRange } from './estimate.ts';
 import { type Gain, listGains } from './gains.ts';
 import type { StudyModel } from './model.ts';
-import { countWonBack } from './openLosses.ts';
+import { countWonBack, listLossesOpenAfter } from './openLosses.ts';
+import type { SkillResult, SkillStanding } from './practiceLevel.ts';
 import { listMissingEvidence, minEstimateTasks } from './requirements.ts';
 import { isFailure, type PracticeResult } from './results.ts';
+import { computeSkillProgress, levelOf, type SkillLevel, skillLevels } from './skillStates.ts';
 import { findEndOfDay } from './sources.ts';
-import { listStarGains, sumStars } from './stars.ts';
 import type { TaskResult } from './timeline.ts';
 
-/** The latest result of a task or a tutorial, the exam that ended at a time, or today. */
-export type ChangeSubject =
-  { kind: 'lab' | 'test' | 'tutorial'; id: string } | { kind: 'exam'; at: Instant } | { kind: 'day' };
+/** The latest result of a task or a tutorial, or the exam that ended at a time. */
+export type ChangeSubject = { kind: 'lab' | 'test' | 'tutorial'; id: string } | { kind: 'exam'; at: Instant };
 
-export interface SkillChange extends Pick<Skill, 'id' | 'title' | 'domain'> {
-  stars: number;
-  /** How many of them the subject has earned. */
-  gain: number;
-  /** Whether the subject has practiced the skill. */
-  isInvolved: boolean;
+export interface SkillChange extends Pick<Skill, 'id' | 'title'> {
+  level: SkillLevel;
+  /** The level before, if the subject has raised it. */
+  from?: SkillLevel;
 }
 
 export interface ProgressChanges {
-  /** All skills, including the unchanged ones. */
+  /** The skills of a task or a tutorial, main skill first. An exam has none. */
   skills: readonly SkillChange[];
   /** Undefined if the subject has added no evidence, or if the estimate has too few tasks. */
   estimate?: { before: ScoreRange | undefined; after: ScoreRange };
@@ -36,6 +34,7 @@ export interface ProgressChanges {
   wonBack: number;
   /** What a lab or a test has gained. */
   gain?: Gain;
+  solved?: PracticeResult['solved'];
 }
 
 /** The results of a subject, and the time of the last one. Later results are ignored. */
@@ -45,7 +44,6 @@ interface ResultSet {
 }
 
 function findResults(model: StudyModel, subject: ChangeSubject): ResultSet {
-  if (subject.kind === 'day') return { at: model.now, includes: (result) => model.wasDoneToday(result) };
   if (subject.kind === 'exam') {
     const end = Math.min(subject.at, model.now);
     return { at: end, includes: ({ kind, at }) => kind === 'exam' && at === end };
@@ -70,15 +68,27 @@ function findBestTime({ tasks }: StudyModel, results: ResultSet): number | undef
   return times.length > 0 ? Math.min(...times) : undefined;
 }
 
-export function listSkillChanges(model: StudyModel, subject: ChangeSubject): SkillChange[] {
-  const { at, includes } = findResults(model, subject);
-  const gainsBySkill = listStarGains(model);
+type ResultFilter = (result: PracticeResult) => boolean;
 
-  return [...model.skills.values()].map(({ id, title, domain, results }): SkillChange => {
-    const gains = gainsBySkill.get(id)?.filter(({ result }) => result.at <= at);
-    const gain = sumStars(gains?.filter(({ result }) => includes(result)));
-    return { id, title, domain, stars: sumStars(gains), gain, isInvolved: results.some(includes) };
-  });
+function findLevel(model: StudyModel, { id, results }: SkillStanding, isKnown: ResultFilter): SkillLevel {
+  const hasOpenLoss = listLossesOpenAfter(model.losses, isKnown).some(({ skills }) => skills.includes(id));
+  return levelOf(computeSkillProgress(results.filter(isKnown), hasOpenLoss, (at) => model.daysSince(at)));
+}
+
+function listSkillChanges(
+  model: StudyModel,
+  { skills }: SkillResult,
+  isKnownBefore: ResultFilter,
+  isKnownAfter: ResultFilter,
+): SkillChange[] {
+  return skills
+    .flatMap((id) => model.skills.get(id) ?? [])
+    .map((skill) => {
+      const from = findLevel(model, skill, isKnownBefore);
+      const level = findLevel(model, skill, isKnownAfter);
+      const hasRisen = skillLevels.indexOf(from) < skillLevels.indexOf(level);
+      return { id: skill.id, title: skill.title, level, ...(hasRisen && { from }) };
+    });
 }
 
 /** Both estimates are computed for the day of the subject, so that nothing fades in between. */
@@ -91,7 +101,7 @@ export function computeChanges(model: StudyModel, subject: ChangeSubject): Progr
   const scoreWith = (isKnown: typeof isKnownAfter): ScoreRange | undefined => {
     const estimate = model.estimateWith((one) => !one.withdrawn && isKnown(one), dayStart);
     const isKnownWell =
-      estimate.results.length >= minEstimateTasks && listMissingEvidence(model, estimate).length === 0;
+      estimate.results.length >= minEstimateTasks && listMissingEvidence(model, estimate, results.at).length === 0;
     return isKnownWell ? estimate.scoreOf() : undefined;
   };
   const after = model.estimate.results.some(results.includes) ? scoreWith(isKnownAfter) : undefined;
@@ -99,10 +109,16 @@ export function computeChanges(model: StudyModel, subject: ChangeSubject): Progr
   const best = isTask ? findBestTime(model, results) : undefined;
   const gain = isTask ? listGains(model).find(({ result }) => results.includes(result)) : undefined;
   const firstLab = model.history.results.find(({ kind, points }) => kind === 'lab' && points === 100);
+
+  const result =
+    subject.kind === 'exam' ? undefined : [...model.tasks, ...model.tutorialResults].find(results.includes);
+  // The model has only the latest run of a tutorial.
+  const isRepeat = subject.kind === 'tutorial' && model.progress.tutorials?.[subject.id]?.firstFinishedAt !== undefined;
   return {
-    skills: listSkillChanges(model, subject),
+    skills: result ? listSkillChanges(model, result, isRepeat ? isKnownAfter : isKnownBefore, isKnownAfter) : [],
     wonBack: countWonBack(model, results.includes),
     ...(gain && { gain }),
+    ...(result?.solved && { solved: result.solved }),
     ...(after && { estimate: { before: scoreWith(isKnownBefore), after } }),
     ...(best !== undefined && { best }),
     ...(subject.kind === 'lab' && firstLab && results.includes(firstLab) && { isFirstLab: true }),

@@ -3,9 +3,11 @@ import { fnv32, type Instant } from '#lib/sim/index.ts';
 import { findFollowUp } from '../../families/followUp.ts';
 import type { Lab, Syllabus, Tutorial } from '../../labs/index.ts';
 import { listFinishTimes } from '../index.ts';
+import { dailyMinutesOf, finalDays, findExamDay } from './calendar.ts';
 import { retentionDays } from './history.ts';
 import type { StudyModel } from './model.ts';
 import { retestDays } from './openLosses.ts';
+import { listPracticeDays } from './practiceDays.ts';
 import { sumOf } from './practiceLevel.ts';
 import { isFailure, isTestResult } from './results.ts';
 import { buildTask, generatedTasksOf, type TaskOutline } from './sources.ts';
@@ -17,23 +19,38 @@ export interface CourseUnit {
   tutorial: Tutorial;
   /** When the tutorial and all earlier ones were finished, because its lab and its test also rely on those. */
   at: Instant;
+  /** The user passed only the challenge of the tutorial. */
+  isSkipped: boolean;
+  /** False if a release without units finished the tutorial, so that no lab and no test follow it. */
+  isPlanned: boolean;
 }
 
-/** The units whose tutorial is finished, and whose lab and test have not lapsed, in teaching order. */
-export function listCurrentUnits(model: StudyModel): CourseUnit[] {
+/** The units whose tutorial is finished, in teaching order. */
+export function listUnits(model: StudyModel): CourseUnit[] {
   const units: CourseUnit[] = [];
   let at = 0;
   for (const tutorial of listAvailableTutorials(model.sources)) {
-    if (!model.tutorialResults.some(({ id }) => id === tutorial.id)) break;
+    const result = model.tutorialResults.find(({ id }) => id === tutorial.id);
+    if (!result) break;
 
     const record = model.progress.tutorials?.[tutorial.id];
     at = Math.max(at, record?.unitStartedAt ?? listFinishTimes(record).at(-1) ?? 0);
-    // A date in the future would keep the unit open until then.
-    const isCurrent = at <= model.now && model.daysSince(at) <= retentionDays;
-    if (record?.unitStartedAt !== undefined && isCurrent) units.push({ tutorial, at });
+    units.push({
+      tutorial,
+      at,
+      isSkipped: result.isTestedOut === true,
+      isPlanned: record?.unitStartedAt !== undefined,
+    });
   }
   return units;
 }
+
+/** Whether the unit's lab and test have not lapsed. A date in the future would keep it open until then. */
+export const isCurrentUnit = (model: StudyModel, { at, isPlanned }: CourseUnit): boolean =>
+  isPlanned && at <= model.now && model.daysSince(at) <= retentionDays;
+
+/** The fault of the tutorial's lab, if that is an incident. */
+export const findLabFault = ({ lab }: Tutorial): string | undefined => /^incident\/(.+)/.exec(lab)?.[1];
 
 /** The lab of a tutorial, unless the user has solved it, or tried it since the time `since`. */
 export function findOpenLab(model: StudyModel, tutorial: Tutorial, since = model.now): Lab | undefined {
@@ -45,17 +62,48 @@ export function findOpenLab(model: StudyModel, tutorial: Tutorial, since = model
 const sharesSkill = (tutorial: Tutorial, skills: readonly string[] = []): boolean =>
   skills.some((skill) => tutorial.skills.includes(skill));
 
+/** The first day for the unit's test. */
+export const findTestDay = ({ sources }: StudyModel, { at }: CourseUnit): number => sources.day(at) + retestDays;
+
 /** One result settles the test of one unit. It counts a day early, so that the user can start on tomorrow's list. */
+export function matchUnitTests(model: StudyModel, units: readonly CourseUnit[]): Map<CourseUnit, TaskResult> {
+  const { day } = model.sources;
+  const unused = new Set(model.tasks.filter(isTestResult));
+  const matches = new Map<CourseUnit, TaskResult>();
+
+  for (const unit of units.toSorted((a, b) => Number(b.isPlanned) - Number(a.isPlanned))) {
+    const firstDay = findTestDay(model, unit) - 1;
+    const result = unused
+      .values()
+      .find((one) => one.at > unit.at && sharesSkill(unit.tutorial, one.skills) && day(one.at) >= firstDay);
+    if (!result || day(result.at) > day(unit.at) + retentionDays) continue;
+
+    unused.delete(result);
+    matches.set(unit, result);
+  }
+  return matches;
+}
+
+/** A preparation of this many minutes has time for both the tests of its last units and the skills that remain. */
+const fullPreparation = 24 * 60;
+
+/** The last day that has tests of units. With less than a full preparation, the last two weeks go to new skills. */
+export function findLastTestDay(model: StudyModel): number {
+  const examDay = findExamDay(model);
+  if (examDay === undefined) return Number.POSITIVE_INFINITY;
+
+  const pastDays = new Set(listPracticeDays(model).filter((day) => day < model.today));
+  const minutes = (pastDays.size + examDay - model.today) * dailyMinutesOf(model);
+  return examDay - 1 - (minutes >= fullPreparation ? 0 : finalDays);
+}
+
+/** The current units whose test is due today. */
 export function listUnitsToTest(model: StudyModel, units: readonly CourseUnit[]): CourseUnit[] {
-  const unused = new Set<TaskResult>(model.tasks.filter(isTestResult));
-  return units.filter(({ tutorial, at }) => {
-    const firstDay = model.sources.day(at) + retestDays - 1;
-    const result = [...unused].find(
-      (one) => model.sources.day(one.at) >= firstDay && sharesSkill(tutorial, one.skills),
-    );
-    if (result) unused.delete(result);
-    return !result && model.daysSince(at) >= retestDays;
-  });
+  const due = units.filter((unit) => isCurrentUnit(model, unit) && findTestDay(model, unit) <= model.today);
+  if (due.length === 0 || findLastTestDay(model) < model.today) return [];
+
+  const settled = matchUnitTests(model, units);
+  return due.filter((unit) => !settled.has(unit));
 }
 
 /** Building a task takes milliseconds, so only this many tasks of a goal are compared with the syllabus. */
@@ -94,8 +142,9 @@ export function findUnitTest(
   };
 
   for (const task of listTasksOnLab(model, tutorial, seed)) if (accepts(task) && isTaught(task)) return task;
+  const allowsIncidents = findLabFault(tutorial) !== undefined;
   for (const skill of tutorial.skills) {
-    const task = findTest(model, { skill, seed, syllabus, accepts });
+    const task = findTest(model, { skill, seed, syllabus, accepts, allowsIncidents });
     if (task) return task;
   }
   return undefined;

@@ -1,12 +1,13 @@
 // The start of a beginner's day: one retest, the tests of earlier units, and then units in teaching order.
 import type { Tutorial } from '../../labs/index.ts';
-import { dailyMinutesOf, finalDays } from './calendar.ts';
-import { type CourseUnit, findOpenLab, findUnitTest, listCurrentUnits, listUnitsToTest } from './course.ts';
+import { dailyMinutesOf } from './calendar.ts';
+import { type CourseUnit, findOpenLab, findUnitTest, isCurrentUnit, listUnits, listUnitsToTest } from './course.ts';
 import type { DayList } from './dayList.ts';
 import { listSkippedRounds, planMissedRound, planTutorialRound } from './drillRounds.ts';
 import { listDueRetests } from './dueTests.ts';
 import type { StudyModel } from './model.ts';
 import { hasDueRetest } from './openLosses.ts';
+import { isOutgrown } from './outgrownLabs.ts';
 import { findBeginnerSyllabus, listNeededTutorials, planTutorial } from './planItems.ts';
 import { explain, nameSkill } from './reasons.ts';
 import type { TaskOutline } from './sources.ts';
@@ -28,13 +29,14 @@ function addUnitTests(model: StudyModel, list: DayList, units: readonly CourseUn
     !model.losses.open.some(({ subject }) => hasSubject(task, subject)) &&
     !list.listTasks().some((other) => sharesSubject(other, task));
 
-  for (const { tutorial, at } of due) {
+  for (const { tutorial, at, isSkipped } of due) {
     const task = findUnitTest(model, tutorial, syllabus, isFree);
     const skill = model.skills.get(task?.skills?.find((id) => tutorial.skills.includes(id)) ?? '');
     if (!task || !skill) continue;
     if (!list.fits(task) && list.minutesOf('test') > 0) return;
 
-    list.addTask(task, 'test', explain({ kind: 'unit-test', daysAgo: model.daysSince(at), ...nameSkill(skill) }));
+    const cause = { kind: 'unit-test', daysAgo: model.daysSince(at), ...nameSkill(skill) } as const;
+    list.addTask(task, 'test', explain({ ...cause, ...(isSkipped && { isSkipped }) }));
   }
 }
 
@@ -42,7 +44,7 @@ function addUnitTests(model: StudyModel, list: DayList, units: readonly CourseUn
 function findUnitLab(model: StudyModel, tutorial: Tutorial, since?: number): TaskOutline | undefined {
   const lab = findOpenLab(model, tutorial, since);
   const task = lab && model.findOutline(lab.id);
-  if (!task || hasDueRetest(model, task)) return undefined;
+  if (!task || hasDueRetest(model, task) || isOutgrown(model, task)) return undefined;
 
   return listCopiedLabs(model).some(({ id }) => id === task.id) ? undefined : task;
 }
@@ -82,17 +84,18 @@ function addNewUnits(model: StudyModel, list: DayList, reserved: number): void {
 }
 
 /** Call first. The units of the last tutorials continue after the course. */
-export function planCourseDay(model: StudyModel, list: DayList, daysLeft: number | null): void {
-  const units = listCurrentUnits(model);
+export function planCourseDay(model: StudyModel, list: DayList): void {
+  const units = listUnits(model);
+  const current = units.filter((unit) => isCurrentUnit(model, unit));
   const hasTutorials = listNeededTutorials(model).length > 0;
-  if (units.length === 0 && !hasTutorials) return;
+  if (current.length === 0 && !hasTutorials) return;
 
   addRetest(model, list);
-  if (daysLeft === null || daysLeft > finalDays) addUnitTests(model, list, units);
+  addUnitTests(model, list, units);
 
   // A whole group would have drills that the user has not been taught, so this round has no limit.
   const missed = hasTutorials ? planMissedRound(model, Number.POSITIVE_INFINITY) : undefined;
-  if (addLeftLabs(model, list, units)) addNewUnits(model, list, missed?.minutes ?? 0);
+  if (addLeftLabs(model, list, current)) addNewUnits(model, list, missed?.minutes ?? 0);
   list.addRound(missed);
   list.keepToCourse();
 }

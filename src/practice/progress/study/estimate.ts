@@ -118,7 +118,8 @@ export class Estimate {
 
   constructor(
     private readonly skills: readonly WeightedSkill[],
-    evidence: readonly SkillEvidence[],
+    /** Includes the exam tasks that were never opened. */
+    readonly evidence: readonly SkillEvidence[],
     now: Instant,
   ) {
     this.results = weighByRecency(evidence.filter(({ isUnopened }) => !isUnopened));

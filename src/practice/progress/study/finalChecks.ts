@@ -27,8 +27,7 @@ export function countRecentFinalChecks({ finalChecks = [] }: UserProgress): { ri
 const listTasks = (model: StudyModel, seed = 0): TaskOutline[] =>
   rankFinalCheckTasks(seed).flatMap((id) => model.findOutline(id) ?? []);
 
-const isPracticed = (model: StudyModel, skill: string): boolean =>
-  !['not-started', 'tried'].includes(model.progressOf(skill).state);
+const isPracticed = (model: StudyModel, skill: string): boolean => model.progressOf(skill).nextStep !== 'tutorial';
 
 /** Marking a task as answered is optional, so one that was changed and not flagged is finished too. */
 const isFinished = ({ answered, changed, flagged }: TaskRecord): boolean => answered || (changed === true && !flagged);

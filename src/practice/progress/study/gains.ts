@@ -1,12 +1,10 @@
 // What each day has gained. A gain belongs to its day and has no total, so that nothing competes with the estimate.
-import type { Instant } from '#lib/sim/index.ts';
 import { listFinishTimes } from '../index.ts';
 import { retentionDays } from './history.ts';
 import { dayLength } from './memory.ts';
 import type { StudyModel } from './model.ts';
 import type { Loss } from './openLosses.ts';
-import { isFailure, isTestResult, type PracticeResult } from './results.ts';
-import { listFirstTutorialRuns } from './stars.ts';
+import { isFailure, isTestResult, type PracticeResult, scoreTutorial } from './results.ts';
 import { listSubjects } from './subjects.ts';
 import type { TaskResult } from './timeline.ts';
 
@@ -30,7 +28,6 @@ export const isFullGain = ({ kind }: Gain): boolean => kind !== 'repair' && kind
 interface SubjectState {
   from: Gain['from'];
   solved?: 'alone' | 'withHelp';
-  helpedAt?: Instant;
   loss?: Loss | undefined;
   repaired?: Loss | undefined;
 }
@@ -71,9 +68,7 @@ function recordSolve(model: StudyModel, task: TaskResult, subjects: readonly Sub
   }
   if (subjects.every(({ solved }) => solved === 'alone') || isTooEasy(model, task)) return undefined;
 
-  const wasHelped = ({ helpedAt }: SubjectState): boolean =>
-    helpedAt !== undefined && helpedAt !== task.at && model.sources.day(helpedAt) === dayOf(model, task);
-  const isAlone = !task.isAided && !subjects.some(wasHelped);
+  const isAlone = task.solved === 'alone';
   const gained = subjects.filter(({ solved }) => (isAlone ? solved !== 'alone' : !solved));
   for (const subject of gained) subject.solved = isAlone ? 'alone' : 'withHelp';
 
@@ -103,16 +98,23 @@ function listTaskGains(model: StudyModel): Gain[] {
     const solve = isFailure(task) ? undefined : recordSolve(model, task, subjects);
     const gain: TaskGain | undefined = won[0] ? { kind: 'closedLoss', from: won[0].result.points } : solve;
 
-    // The result of a failed test shows what was wrong, which is help too.
     const from = task.isAided ? 'helped' : isTestResult(task) && isFailure(task) ? task.points : undefined;
-    if (from !== undefined) for (const subject of subjects) Object.assign(subject, { from, helpedAt: task.at });
+    for (const subject of subjects)
+      subject.from = from ?? (subject.from === 'new' && task.solved === 'withHelp' ? 'helped' : subject.from);
     for (const loss of opened.get(task) ?? []) stateOf(loss.subject).loss = loss;
 
     return gain ? { ...gain, result: task, title: task.lab.title, day: dayOf(model, task) } : [];
   });
 }
 
-/** Testing out of a tutorial shows what the user knew before, so it is no gain. */
+/** A tutorial's result has the date of its latest run. Testing out shows what the user knew before, so it is no gain. */
+const listFirstTutorialRuns = ({ sources, tutorialResults, progress, now }: StudyModel): PracticeResult[] =>
+  sources.tutorials().flatMap((tutorial) => {
+    const at = progress.tutorials?.[tutorial.id]?.firstFinishedAt;
+    if (at === undefined) return tutorialResults.filter(({ id, isTestedOut }) => id === tutorial.id && !isTestedOut);
+    return scoreTutorial(tutorial, Math.min(at, now));
+  });
+
 function listTutorialGains(model: StudyModel): Gain[] {
   const titles = new Map(model.sources.tutorials().map(({ id, title }) => [id, title]));
   return listFirstTutorialRuns(model).map((result) => ({

@@ -4,10 +4,10 @@ export { finalDays, formatDay, parseDay } from './calendar.ts';
 export {
   type ChangeSubject,
   computeChanges,
-  listSkillChanges,
   type ProgressChanges,
   type SkillChange,
 } from './changes.ts';
+export { listTutorialStandings, type TutorialStanding } from './courseStandings.ts';
 export { type DayFact, listDayFacts } from './dayFacts.ts';
 export type { ScoreRange } from './estimate.ts';
 export { chooseFinalCheckTask, countRecentFinalChecks, finalCheckItem } from './finalChecks.ts';
@@ -31,6 +31,7 @@ export {
   buildStudyCalendar,
   buildStudyPlan,
   buildTomorrowsPlan,
+  isDayEnding,
   type StudyCalendar,
   type StudyPlan,
 } from './plan.ts';
@@ -45,16 +46,17 @@ export {
   type TutorialCount,
   targetOf,
 } from './planItems.ts';
+export { listPracticeDays } from './practiceDays.ts';
 export { computeReadiness, type DomainReadiness, estimateScoreAt, type Readiness } from './readiness.ts';
 export type { ExamWork } from './reasons.ts';
 export { isExamTaskRepaired } from './repairs.ts';
 export { minEstimateTasks, passMark, placementTest, type ReadinessGap } from './requirements.ts';
-export { isFailure, isMiss } from './results.ts';
+export { isMiss } from './results.ts';
 export { findRetest } from './retests.ts';
 export { findAdvisedMinutes } from './schedule.ts';
-export { listDecidedTasks, ranOutOfTime } from './scoring.ts';
+export { ranOutOfTime } from './scoring.ts';
 export { rankBySkills, rankLostTasks } from './setbacks.ts';
-export { isProven } from './skillStates.ts';
+export { isProven, levelOf, type SkillLevel, skillLevels } from './skillStates.ts';
 export { listSlipDrills, planSlipPractice, slipRound } from './slipPractice.ts';
 export {
   type Answer,
@@ -86,9 +88,7 @@ export {
   groupRunsByDrill,
   isLabDue,
 } from './standings.ts';
-export { maxStars, sumStars } from './stars.ts';
 export { findTestInDomain, findUnseenIncident, findWeeklySeed, shuffleSkills } from './tests.ts';
-export { listTriedSkills } from './unmet.ts';
 export {
   explainMissingVim,
   listAvailableDrills,

@@ -13,6 +13,7 @@ import { examDomains } from '../../labs/lab.ts';
 import { listHeldLabs } from './mockExams.ts';
 import type { StudyModel } from './model.ts';
 import { findExamWork, hasDueRetest } from './openLosses.ts';
+import { isOutgrown } from './outgrownLabs.ts';
 import { type SkillStanding, sumOf } from './practiceLevel.ts';
 import { concealFault, explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { isRepaired } from './repairs.ts';
@@ -82,7 +83,7 @@ export class LabPicker {
     const exam = model.pastExams.at(-1);
     const labResults = model.tasks.filter(({ kind }) => kind !== 'exam');
     const sinceExam = labResults.filter(({ kind, at }) => kind === 'lab' && at > (exam?.at ?? 0));
-    this.labs = listAssignableLabs(model).filter((lab) => !hasDueRetest(model, lab));
+    this.labs = listAssignableLabs(model).filter((lab) => !hasDueRetest(model, lab) && !isOutgrown(model, lab));
     this.history = labResults.map(({ lab }) => lab);
     for (const { kind, isRepeat, target } of model.tasks.filter((task) => model.wasDoneToday(task)))
       this.countMinutes(model.minutesFor(target), kind === 'lab' && isRepeat === true);
@@ -107,7 +108,9 @@ export class LabPicker {
       this.model.skillsOf(lab).every((id) => skills.includes(id)) &&
       syllabus.findLabGaps(lab).length === 0;
     const sources = { ...this.model.sources, labs: () => this.labs };
-    const followUps = course.flatMap((tutorial) => findFollowUp(sources, tutorial) ?? []);
+    const followUps = course
+      .flatMap((tutorial) => findFollowUp(sources, tutorial) ?? [])
+      .filter((lab) => !isOutgrown(this.model, lab));
     const taught = [...new Set([...this.labs.filter((lab) => followUps.includes(lab) || isTaught(lab)), ...followUps])];
     if (taught.length > 0) this.labs = taught;
   }
@@ -132,7 +135,9 @@ export class LabPicker {
     const failed = [...model.skills.values()]
       .filter(({ id }) => needsLab(id) && model.progressOf(id).lastTest?.skills[0] === id)
       .sort((a, b) => b.points - a.points);
-    const lab = failed.map(({ id }) => findLabForSkill(model, id)).find((one) => one && !this.isPicked(one));
+    const lab = failed
+      .map(({ id }) => findLabForSkill(model, id, (one) => !isOutgrown(model, one)))
+      .find((one) => one && !this.isPicked(one));
     return lab && this.describeLab(lab);
   }
 
@@ -173,7 +178,7 @@ export class LabPicker {
 
   /** A subject whose retest is due is not practiced on the same day. */
   private isAssignable(task: TaskOutline): boolean {
-    if (hasDueRetest(this.model, task)) return false;
+    if (hasDueRetest(this.model, task) || isOutgrown(this.model, task)) return false;
     return isDrawn(task) || this.labs.some(({ id }) => id === task.id);
   }
 

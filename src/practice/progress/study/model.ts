@@ -16,6 +16,7 @@ import {
   undatedAge,
 } from './results.ts';
 import { computeSkillProgress, type SkillProgress } from './skillStates.ts';
+import { markSolves } from './solves.ts';
 import { findEndOfDay, isDrawn, outlineDrawnTask, type StudySources, type TaskOutline } from './sources.ts';
 import { computeLabStandings, type LabStanding } from './standings.ts';
 import type { TaskResult, TaskTimeline } from './timeline.ts';
@@ -66,12 +67,13 @@ export class StudyModel implements TaskTimeline {
     this.pastExams = progress.exams.filter(({ at }) => this.daysSince(at) >= 0);
     this.outlines = new Map(sources.labs().map((lab) => [lab.id, lab]));
     this.history = new TaskHistory(progress, (id) => this.findOutline(id), now, dayStart - undatedAge);
-    this.tasks = this.history.results
+    const tasks = this.history.results
       .filter(({ withdrawn }) => !withdrawn)
       .map((result) => {
         const share = result.lab.difficulty === 1 && !isFailure(result) ? warmUpShare : 1;
         return { ...result, weight: result.weight * share, skills: this.skillsOf(result.lab) };
       });
+    this.tasks = markSolves(this, tasks);
 
     this.evidence = this.history.evidence.map((result) => ({ ...result, skills: this.skillsOf(result.lab) }));
     const drillSkills = new Map(sources.drills().map(({ id, skills }) => [id, skills]));

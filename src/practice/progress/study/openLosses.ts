@@ -180,6 +180,15 @@ export function traceLosses(model: TaskTimeline): LossHistory {
   return { open: losses.map((loss) => scheduleRetest(model, loss)), all, retests };
 }
 
+/** The losses that were open when the user had only the results that `isKnown` accepts. */
+export function listLossesOpenAfter({ all, retests }: LossHistory, isKnown: (result: TaskResult) => boolean): Loss[] {
+  const latest = new Map(all.filter(({ result }) => isKnown(result)).map((loss) => [loss.subject, loss]));
+  const closed = new Set(
+    retests.filter(({ result, hasClosed }) => hasClosed && isKnown(result)).map(({ loss }) => loss),
+  );
+  return [...latest.values()].filter((loss) => !closed.has(loss));
+}
+
 export const isRetestDue = ({ today }: TaskTimeline, { retestDay }: OpenLoss): boolean =>
   retestDay !== undefined && retestDay <= today;
 

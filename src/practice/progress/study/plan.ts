@@ -109,7 +109,7 @@ function planDay(model: StudyModel, list: DayList, calendar: StudyCalendar): voi
     return;
   }
   if (daysLeft === 1) list.addSlipHabits();
-  if (calendar.experience === 'new') planCourseDay(model, list, daysLeft);
+  if (calendar.experience === 'new') planCourseDay(model, list);
   list.addCarelessLosses();
   const needsPlacement = !mockExams.some(({ date }) => date === today) && needsPlacementTest(model);
   const mockExam = needsPlacement ? undefined : findDueMockExam(model);
@@ -147,6 +147,12 @@ function applyDailyTime(planned: readonly PlanItem[], unspent: number): Pick<Stu
 
   return { items, minutesLeft: Math.max(fixed, Math.min(sumOf(open, targetOf), unspent)) };
 }
+
+/** A user who stops with at most these minutes left has in effect finished the day. */
+const shortRowMinutes = 5;
+
+/** Whether so little is left of the day that its gains are shown. */
+export const isDayEnding = ({ minutesLeft }: StudyPlan): boolean => minutesLeft <= shortRowMinutes;
 
 /** The list is fixed for the day. New items follow only a planned exam, and a requirement that was left out again. */
 export function buildStudyPlan(model: StudyModel): StudyPlan {

@@ -74,13 +74,14 @@ export function listNeededTutorials(model: StudyModel): Tutorial[] {
 export const isTakingCourse = (model: StudyModel): boolean =>
   model.progress.goal?.experience === 'new' && listNeededTutorials(model).length > 0;
 
-export type TutorialCount = { count: number; total: number };
+/** `count` includes the `skipped` tutorials, which the user has tested out of. */
+export type TutorialCount = { count: number; skipped: number; total: number };
 
-/** The finished tutorials, including those that the user has tested out of. */
 export function countTutorials({ sources, tutorialResults }: StudyModel): TutorialCount {
   const tutorials = listAvailableTutorials(sources);
-  const finished = tutorials.filter(({ id }) => tutorialResults.some((result) => result.id === id));
-  return { count: finished.length, total: tutorials.length };
+  const results = tutorialResults.filter(({ id }) => tutorials.some((tutorial) => tutorial.id === id));
+  const skipped = results.filter(({ isTestedOut }) => isTestedOut);
+  return { count: results.length, skipped: skipped.length, total: tutorials.length };
 }
 
 /** The labs that the user had solved before today, also with the solution. */

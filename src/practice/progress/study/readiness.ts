@@ -15,7 +15,6 @@ import {
   type ReadinessGap,
 } from './requirements.ts';
 import { isProven, type SkillState } from './skillStates.ts';
-import { listStarGains, sumStars } from './stars.ts';
 
 /** All three are null if there is too little evidence. */
 type ScoreEstimate = Record<keyof ScoreRange, number | null>;
@@ -46,8 +45,6 @@ interface SkillReadiness {
   strength: number;
   tested: boolean;
   state: SkillState;
-  /** From 0 to 5. */
-  stars: number;
   /** As in `SkillProgress`. */
   hasLostPoints?: true;
 }
@@ -75,7 +72,7 @@ export interface Readiness extends ScoreEstimate, EvidenceNotes {
   skills: readonly SkillReadiness[];
   /** The IDs of the skills without evidence. */
   untested: readonly string[];
-  /** The ID of the tested skill with the lowest strength. Null unless the latest evidence of some skill lost points. */
+  /** The ID of the tested, unproven skill with the lowest strength. Null unless the latest evidence of one lost points. */
   weakest: string | null;
   /** The three skills to work on, each with the points that it can add and a lab that trains it. */
   gains: readonly { skill: string; title: string; points: number; lab: string | null }[];
@@ -88,7 +85,7 @@ const isPast = ({ futureAt }: SkillEvidence): boolean => futureAt === undefined;
 /** The estimate at an earlier time, from the results up to then. Undefined if there was none. */
 export function estimateScoreAt(model: StudyModel, at: Instant): ScoreRange | undefined {
   const estimate = model.estimateWith((one) => !one.withdrawn && isPast(one) && one.at <= at, at);
-  return listMissingEvidence(model, estimate).length === 0 ? estimate.scoreOf() : undefined;
+  return listMissingEvidence(model, estimate, at).length === 0 ? estimate.scoreOf() : undefined;
 }
 
 /**
@@ -139,15 +136,10 @@ const countEvidenceNotes = (evidence: readonly SkillEvidence[]): EvidenceNotes =
   withdrawn: evidence.filter(({ withdrawn }) => withdrawn).length,
 });
 
-function describeSkill(
-  model: StudyModel,
-  { id, title, domain }: SkillStanding,
-  tested: boolean,
-  stars: number,
-): SkillReadiness {
+function describeSkill(model: StudyModel, { id, title, domain }: SkillStanding, tested: boolean): SkillReadiness {
   const { state, hasLostPoints } = model.progressOf(id);
   const strength = Math.round(model.estimate.strengthOf(id) * 100);
-  return { id, title, domain, strength, tested, state, stars, ...(hasLostPoints && { hasLostPoints }) };
+  return { id, title, domain, strength, tested, state, ...(hasLostPoints && { hasLostPoints }) };
 }
 
 export function computeReadiness(model: StudyModel): Readiness {
@@ -155,7 +147,6 @@ export function computeReadiness(model: StudyModel): Readiness {
   const { results, pace, reached } = estimate;
   const judged = judgeEstimate(model);
   const skills = [...model.skills.values()];
-  const starGains = listStarGains(model);
   const latest = new Map(
     estimate.attempts.flatMap((one) =>
       one.skills
@@ -164,11 +155,13 @@ export function computeReadiness(model: StudyModel): Readiness {
     ),
   );
   const hasLostPoints = ({ id }: SkillStanding): boolean => (latest.get(id) ?? 1) < 1;
-  const tested = skills.some(hasLostPoints) ? skills.filter(({ id }) => latest.has(id)) : [];
+  const unproven = skills.filter(({ id }) => !isProven(model.progressOf(id)));
+  const tested = unproven.some(hasLostPoints) ? unproven.filter(({ id }) => latest.has(id)) : [];
   const [weakest] = tested.sort((a, b) => estimate.strengthOf(a.id) - estimate.strengthOf(b.id));
   const counted = evidence.filter(({ withdrawn }) => !withdrawn);
   const worked = counted.filter(({ isUnopened }) => !isUnopened);
   const total = sumOf(counted, ({ examScore }) => examScore * 100);
+  const awaitsTutorials = judged.missing.some(({ kind }) => kind === 'tutorials');
   const hasOtherScore = judged.expected !== null && counted.length < evidence.length;
   return {
     ...judged,
@@ -183,7 +176,8 @@ export function computeReadiness(model: StudyModel): Readiness {
     reached: Math.round(reached * 100),
     lostToPace: Math.round((1 - reached) * estimate.pointsWithoutTimeLimit()),
     domains: examDomains.map((domain): DomainReadiness => {
-      const isKnown = judged.expected !== null || results.some(({ lab }) => lab.domain === domain);
+      const isKnown =
+        judged.expected !== null || (!awaitsTutorials && results.some(({ lab }) => lab.domain === domain));
       const score = isKnown ? estimate.scoreOf(domain) : noEstimate;
       const tasks = countDifferentTasks(model.tasksIn(domain));
       const notes = countEvidenceNotes(evidence.filter(({ lab }) => lab.domain === domain));
@@ -192,6 +186,6 @@ export function computeReadiness(model: StudyModel): Readiness {
     weakest: weakest?.id ?? null,
     gains: listGains(model, hasLostPoints),
     untested: skills.filter(({ id }) => !latest.has(id)).map(({ id }) => id),
-    skills: skills.map((skill) => describeSkill(model, skill, latest.has(skill.id), sumStars(starGains.get(skill.id)))),
+    skills: skills.map((skill) => describeSkill(model, skill, latest.has(skill.id))),
   };
 }

@@ -63,7 +63,7 @@ const fixedTexts = {
   abandoned: 'You ended this exam at its start, so it does not count toward your estimate.',
 };
 
-function describeCause(cause: PlanCause): string {
+function describeCause(cause: PlanExplanation['cause']): string {
   switch (cause.kind) {
     case 'new-lab':
       return 'You have not tried this lab yet.';
@@ -90,7 +90,9 @@ function describeCause(cause: PlanCause): string {
     case 'practiced-skill':
       return `You practiced "${cause.title}" ${formatDaysAgo(cause.daysAgo)}. A test shows whether you can do it without help.`;
     case 'unit-test':
-      return `You finished a tutorial on "${cause.title}" ${formatDaysAgo(cause.daysAgo)}. A test shows what you have retained.`;
+      return cause.isSkipped
+        ? `You skipped a tutorial on "${cause.title}" ${formatDaysAgo(cause.daysAgo)}. A test shows whether you need it.`
+        : `You finished a tutorial on "${cause.title}" ${formatDaysAgo(cause.daysAgo)}. A test shows what you have retained.`;
     case 'lost-test':
       return `You scored ${cause.points} of 100${cause.isRepaired ? ', and then repaired the task' : ''}.`;
     case 'due-lab':
@@ -125,8 +127,11 @@ export interface ExamWork {
 }
 
 export interface PlanExplanation {
-  /** With `hidesFault`, no text names the cause's skill, which would give the task's fault away. */
-  cause: PlanCause & Partial<ExamWork> & { hidesFault?: true };
+  /**
+   * With `hidesFault`, no text names the cause's skill, which would give the task's fault away. `isSkipped` is set for the
+   * test of a tutorial that the user has tested out of.
+   */
+  cause: PlanCause & Partial<ExamWork> & { hidesFault?: true; isSkipped?: true };
   /** The cause in one line of English. */
   why: string;
 }

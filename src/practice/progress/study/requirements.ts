@@ -1,12 +1,14 @@
 // What an estimate needs, and what the verdict `ready` needs in addition.
+import type { Instant } from '#lib/sim/index.ts';
 import { domainWeights, type ExamDomain } from '../../labs/index.ts';
 import { examDomains } from '../../labs/lab.ts';
-import { type ExamRecord, isHardExam, type TaskRecord } from '../index.ts';
+import { type ExamRecord, isHardExam, listFinishTimes, type TaskRecord } from '../index.ts';
 import type { Estimate } from './estimate.ts';
 import type { StudyModel } from './model.ts';
 import { sumOf } from './practiceLevel.ts';
 import { isAbandoned, ranOutOfTime } from './scoring.ts';
 import type { TaskResult } from './timeline.ts';
+import { listAvailableTutorials } from './vimLessons.ts';
 
 export const passMark = 66;
 
@@ -21,6 +23,8 @@ const requiredAtExamLevel = 3;
 const requiredExams = { minutes: 60, days: 21 };
 
 export type ReadinessGap =
+  /** There is no estimate yet: a beginner has tutorials left, and too few exam tasks. */
+  | { kind: 'tutorials'; count: number; needed: number }
   /** There is no estimate yet: too few results at exam level, or none in these domains. */
   | { kind: 'exam-level-tasks'; count: number; needed: number }
   | { kind: 'domains'; domains: readonly ExamDomain[] }
@@ -45,7 +49,7 @@ function listUnreachedDomains(model: StudyModel, { results }: Estimate): ExamDom
   return isTaken ? exam.tasks.filter(isUnreached).map(({ domain }) => domain) : [];
 }
 
-export function listMissingEvidence(model: StudyModel, estimate: Estimate = model.estimate): ReadinessGap[] {
+function listMissingResults(model: StudyModel, estimate: Estimate): ReadinessGap[] {
   const unreached = listUnreachedDomains(model, estimate);
   const known = new Set([...unreached, ...estimate.results.map(({ lab }) => lab.domain)]);
   const domains = examDomains.filter((domain) => !known.has(domain));
@@ -54,9 +58,30 @@ export function listMissingEvidence(model: StudyModel, estimate: Estimate = mode
   return count < requiredAtExamLevel ? [{ kind: 'exam-level-tasks', count, needed: requiredAtExamLevel }] : [];
 }
 
+/** A beginner's tests cover only what has been taught, so they would overrate the rest. An exam's tasks cover everything. */
+function listMissingTutorials(model: StudyModel, { evidence }: Estimate, at: Instant): ReadinessGap[] {
+  const { progress, sources, tutorialResults } = model;
+  if (progress.goal?.experience !== 'new') return [];
+  if (evidence.filter(({ kind }) => kind === 'exam').length >= minEstimateTasks) return [];
+
+  const tutorials = listAvailableTutorials(sources);
+  const { length: count } = tutorials.filter(({ id }) =>
+    tutorialResults.some(
+      (one) => one.id === id && Math.min(one.at, ...listFinishTimes(progress.tutorials?.[id])) <= at,
+    ),
+  );
+  return count < tutorials.length ? [{ kind: 'tutorials', count, needed: tutorials.length }] : [];
+}
+
+/** What an estimate needs. `at` is the time of an earlier one. */
+export const listMissingEvidence = (model: StudyModel, estimate = model.estimate, at = model.now): ReadinessGap[] => [
+  ...listMissingTutorials(model, estimate, at),
+  ...listMissingResults(model, estimate),
+];
+
 /** The domains in which the estimate lacks a test, the largest first. */
 export function listLackingDomains(model: StudyModel): ExamDomain[] {
-  const [gap] = listMissingEvidence(model);
+  const [gap] = listMissingResults(model, model.estimate);
   const isLacking = (domain: ExamDomain): boolean =>
     gap?.kind === 'domains'
       ? gap.domains.includes(domain)

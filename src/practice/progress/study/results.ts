@@ -30,6 +30,8 @@ export interface PracticeResult {
   loss?: { skills: readonly string[]; untested?: readonly string[]; slips: readonly SlipKind[] };
   /** Slips explain all lost points, and none of them is work that was left undone. */
   isCareless?: true;
+  /** Set for a task with full points. `solves.ts` has the rule. */
+  solved?: 'alone' | 'withHelp';
   /** The user passed only the challenge of the tutorial. */
   isTestedOut?: true;
 }

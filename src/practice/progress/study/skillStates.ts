@@ -20,6 +20,14 @@ export interface SkillProgress {
   hasLostPoints: boolean;
 }
 
+/** A test that has lost points only on other skills is no failure among the results of this one. */
+function findUnprovenState(results: readonly SkillResult[]): SkillState {
+  if (results.some((one) => one.solved === 'alone' || (isTestResult(one) && !isFailure(one)))) return 'practiced';
+  if (results.some(({ kind, solved, isTestedOut }) => solved || (kind === 'tutorial' && !isTestedOut)))
+    return 'learned';
+  return results.some(({ kind }) => kind !== 'drill') ? 'tried' : 'not-started';
+}
+
 /** `results` are those that involve the skill, oldest first. */
 export function computeSkillProgress(
   results: readonly SkillResult[],
@@ -39,12 +47,21 @@ export function computeSkillProgress(
 
   if (lastTest && failedTests === 0 && !hasOpenLoss)
     return { state: daysSince(lastTest.at) < retentionDays ? 'proven' : 'due', nextStep: 'test', ...known };
+
+  const state = findUnprovenState(results);
   // After lost points, the skill needs practice before it is tested again.
-  if (lastSolve)
-    return { state: 'practiced', nextStep: lastTest && lastTest.at > lastSolve.at ? 'lab' : 'test', ...known };
-  if (results.some(({ kind }) => kind === 'tutorial')) return { state: 'learned', nextStep: 'lab', ...known };
-  const isTried = results.some(({ kind }) => kind !== 'drill');
-  return { state: isTried ? 'tried' : 'not-started', nextStep: 'tutorial', ...known };
+  if (lastSolve) return { state, nextStep: lastTest && lastTest.at > lastSolve.at ? 'lab' : 'test', ...known };
+  return { state, nextStep: results.some(({ kind }) => kind === 'tutorial') ? 'lab' : 'tutorial', ...known };
 }
 
 export const isProven = ({ state }: Pick<SkillProgress, 'state'>): boolean => state === 'proven' || state === 'due';
+
+/** What the screens show of a state, from the lowest to the highest. */
+export const skillLevels = ['notYet', 'learned', 'practiced', 'proven'] as const;
+
+export type SkillLevel = (typeof skillLevels)[number];
+
+export function levelOf({ state }: Pick<SkillProgress, 'state'>): SkillLevel {
+  if (state === 'not-started' || state === 'tried') return 'notYet';
+  return state === 'due' ? 'proven' : state;
+}

@@ -32,6 +32,8 @@ interface TestSearch {
   syllabus?: Syllabus | undefined;
   /** The syllabus also allows incidents, and applies only to the first test of a skill. */
   isAfterCourse?: boolean;
+  /** The syllabus also allows incidents during the course. */
+  allowsIncidents?: boolean;
 }
 
 /** The number of seeds that a search tries for a test and for a new incident, and of tasks that it builds. */
@@ -99,7 +101,7 @@ function* listCandidates(model: StudyModel, search: TestSearch): Generator<TaskO
     ({ id, skills }) => id === family || skills.some((own) => own === skill),
   );
   const hasIncidents =
-    (!syllabus || search.isAfterCourse) &&
+    (!syllabus || search.isAfterCourse || search.allowsIncidents) &&
     model.skills.get(skill ?? '')?.domain === 'troubleshooting' &&
     model.sources.incidents().faults.some(({ skills }) => skills.some((own) => own === skill));
 

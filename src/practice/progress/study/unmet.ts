@@ -8,8 +8,8 @@ import type { OpenLoss } from './openLosses.ts';
 import type { SkillStanding } from './practiceLevel.ts';
 import { explain, nameSkill } from './reasons.ts';
 import { isRepaired } from './repairs.ts';
+import { levelOf } from './skillStates.ts';
 import { generatedTasksOf, type TaskOutline } from './sources.ts';
-import { listStarGains, sumStars } from './stars.ts';
 import { hasSubject, listSubjects } from './subjects.ts';
 import { findBest, findTest, findWeeklySeed, listTasksOfGoal } from './tests.ts';
 import type { TaskResult } from './timeline.ts';
@@ -43,11 +43,10 @@ const listMetSkills = (model: StudyModel, results: readonly TaskResult[] = model
     ),
   );
 
-/** The skills that have a star, or on which the user has worked in a task. */
+/** The skills that have a level, or on which the user has worked in a task. */
 export function listTriedSkills(model: StudyModel): Set<string> {
   const met = listMetSkills(model);
-  const gains = listStarGains(model);
-  return new Set([...model.skills.keys()].filter((id) => met.has(id) || sumStars(gains.get(id)) > 0));
+  return new Set([...model.skills.keys()].filter((id) => met.has(id) || levelOf(model.progressOf(id)) !== 'notYet'));
 }
 
 /**

@@ -138,7 +138,7 @@ export function resumeSolution(solution: WorkedSolution, opened: Opened | undefi
   return { ...solution, shown, next: Math.max(shown, offered ? steps.indexOf(offered) : 0) };
 }
 
-/** Whether the next step is the first one that changes something, and so costs the star. */
+/** Whether the next step is the first one that changes something, and so counts as the solution. */
 export const reachesAnswer = ({ shown, next, investigationSteps }: RevealedSolution): boolean =>
   shown <= investigationSteps && next >= investigationSteps;
 

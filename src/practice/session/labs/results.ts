@@ -131,6 +131,18 @@ function recordHelp(store: SessionStore, lab: Lab, hints: number): void {
 /** Call after `hints` or `stepHints` of the open lab has increased. */
 export const recordHint = (store: SessionStore, lab: Lab): void => recordHelp(store, lab, 1);
 
+/** Call when a repair or a solution is shown outside an attempt. Like a hint, it is help for the rest of the day. */
+export function recordShownAnswer(store: SessionStore, lab: string): void {
+  const at = store.now();
+  const { shownAnswers = [] } = store.readProgress();
+  if (lab.startsWith(playedLabPrefix)) return;
+  if (shownAnswers.some((one) => one.lab === lab && one.at <= at && store.day(one.at) === store.day(at))) return;
+
+  store.changeProgress((draft) => {
+    draft.shownAnswers = [...(draft.shownAnswers ?? []), { lab, at }];
+  });
+}
+
 /** Call when a lab's solution is shown, whether or not the lab is open. */
 export function recordSolution(store: SessionStore, lab: Lab): void {
   store.changeProgress((draft) => {
@@ -139,4 +151,5 @@ export function recordSolution(store: SessionStore, lab: Lab): void {
       Object.assign(ensureLabRecord(draft, lab.id), { solutionSeen: true, solutionAt: store.now() });
   });
   recordHelp(store, lab, 0);
+  if (store.readProgress().opened?.lab !== lab.id) recordShownAnswer(store, lab.id);
 }

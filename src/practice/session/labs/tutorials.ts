@@ -54,6 +54,8 @@ export interface TutorialSummary {
   step?: number;
   /** When the tutorial was last finished, if that is known. */
   finishedAt?: number;
+  /** Set if the tutorial is finished only because the user passed its challenge with "I know this". */
+  isSkipped?: true;
 }
 
 export interface OpenTutorial extends OpenSteps {
@@ -88,11 +90,13 @@ export class TutorialRunner {
       const state = tutorialStateOf(progress, tutorial.id);
       const record = progress.tutorials?.[tutorial.id];
       const finishedAt = record?.finishedAt ?? record?.testedOutAt;
+      const isSkipped = state === 'finished' && record?.testedOutAt !== undefined && record.finishedAt === undefined;
       return {
         tutorial,
         state,
         ...(state === 'started' ? { step: viewedPageOf(tutorialPositionOf(progress, tutorial)) } : {}),
         ...(finishedAt === undefined ? {} : { finishedAt }),
+        ...(isSkipped && { isSkipped }),
       };
     });
   }

@@ -22,6 +22,7 @@ import type { AttemptEventBody, AttemptHeader, AttemptStore, SavedDiagnosis } fr
 import type { AttemptReview, GradingProgress, LabAlternatives } from '../../review/types.ts';
 import { ExamRepairs } from '../exams/repairs.ts';
 import { commitAttempt, refuseHelp } from '../labs/enter.ts';
+import { recordShownAnswer } from '../labs/results.ts';
 import { diagnoseOpenStep } from '../labs/stepDiagnosis.ts';
 import { ignoreSessionError, SessionError, type SessionStore } from '../sessionStore.ts';
 import { AttemptTicks } from '../ticks/index.ts';
@@ -202,6 +203,11 @@ export class AttemptReviews {
   /** Call when the user is shown what differs. The hints then do not repeat it. */
   recordDiagnosisShown({ key }: Diagnosis): void {
     this.store.changeProgress(({ opened }) => opened && Object.assign(opened, { diagnosisShown: key }));
+  }
+
+  /** Call when a review or an exam's report shows the repair of this task, the cause of its fault, or its solution. */
+  recordAnswerShown(lab: string): void {
+    recordShownAnswer(this.store, lab);
   }
 
   /** Call when a result shows these hints of the open lab. Its own text is no help, so they do not count. */

@@ -16,8 +16,8 @@ const laws = {
 const isLab = ({ kind, label }: SeenScreen): boolean => kind === 'task' && label === 'LAB';
 
 function nameOrigin({ kind, label, text }: SeenScreen): string | undefined {
-  // The skills, which each have a row of five stars, are a part of Home.
-  if (kind === 'section') return /[★☆]{5}/.test(text) ? 'home' : label;
+  // The skills, which each have their level, are a part of Home.
+  if (kind === 'section') return /[·□◧■] (not yet|learned|practiced|proven)/.test(text) ? 'home' : label;
   return kind === 'home' || kind === 'report' ? kind : undefined;
 }
 

@@ -1,66 +1,92 @@
-// Tests what a result has changed: the stars of skills, the estimate, and the best time.
+// Tests what a result has changed: the levels of skills, the estimate, and the best time.
 import { expect, it } from 'vitest';
-import type { ChangeSubject } from '#practice/progress/study/index.ts';
+import { type ChangeSubject, levelOf } from '#practice/progress/study/index.ts';
 import { minute, Student } from './student.ts';
 
-const listChanged = ({ progress }: Student, subject: ChangeSubject): string[] =>
-  progress
-    .changesOf(subject)
-    .skills.filter(({ gain }) => gain > 0)
-    .map(({ id, stars, gain }) => `${id} ${stars} +${gain}`);
+const listChanges = ({ progress }: Student, subject: ChangeSubject): string[] =>
+  progress.changesOf(subject).skills.map(({ id, from, level }) => [id, from, level].filter(Boolean).join(' '));
 
-const readStars = ({ progress }: Student, skill = 'rbac'): number | undefined =>
-  progress.readiness().skills.find(({ id }) => id === skill)?.stars;
+const readLevel = ({ progress }: Student): string =>
+  levelOf(progress.readiness().skills.find(({ id }) => id === 'rbac')!);
 
-it('lists only what the latest attempt has earned', () => {
+it('names a rise only for the attempt that has caused it, and none for an exam', () => {
   const student = new Student();
-  student.test('rbac');
   const id = student.test('helm');
-  expect(listChanged(student, { kind: 'test', id })).toEqual(['helm 3 +3']);
+  expect(listChanges(student, { kind: 'test', id })).toEqual(['helm notYet proven']);
   student.test(id);
-  expect(listChanged(student, { kind: 'test', id })).toEqual([]);
+  expect(listChanges(student, { kind: 'test', id })).toEqual(['helm proven']);
+
+  student.test('helm', { points: 50 });
+  student.sleep(5);
+  expect(listChanges(student, { kind: 'test', id: student.test('helm') })).toEqual(['helm practiced proven']);
+  student.takeExam('placement');
+  expect(listChanges(student, { kind: 'exam', at: student.now })).toEqual([]);
+});
+
+type History = [name: string, level: string, act: (student: Student) => unknown];
+
+const showRepair = (student: Student): void => student.session.reviews.recordAnswerShown('gen-rbac-2-1');
+
+it.each<History>([
+  ['drills', 'notYet', (student) => student.drill('rbac')],
+  ['a withdrawn test', 'notYet', (student) => student.test('rbac', { withdrawn: true })],
+  ['an unsolved lab', 'notYet', (student) => student.attempt('gen-rbac-2-1', { points: 90 })],
+  ['a lab with a hint', 'learned', (student) => student.attempt('gen-rbac-2-1', { hints: 1 })],
+  ['a lab with the solution', 'learned', (student) => student.attempt('gen-rbac-2-1', { helped: true })],
+  [
+    'a test that lost points elsewhere',
+    'practiced',
+    (student) => student.test('rbac', { points: 90, lostSkills: ['helm'] }),
+  ],
+])('%s: %s', (_, level, act) => {
+  const student = new Student();
+  act(student);
+  expect(readLevel(student)).toBe(level);
+});
+
+it.each<History>([
+  ['an unsolved attempt', 'practiced', (student) => student.attempt('gen-rbac-2-1', { points: 0 })],
+  ['a hint', 'learned', (student) => student.attempt('gen-rbac-2-1', { points: 0, hints: 1 })],
+  ['a lost test', 'learned', (student) => student.test('gen-rbac-2-1', { points: 40 })],
+  ['a shown repair', 'learned', showRepair],
+])('a lab on the same subject after %s is %s, and practiced on the next day', (_, level, act) => {
+  const student = new Student();
+  act(student);
+  student.attempt('gen-rbac-2-2');
+  const dots = student.progress.snapshot().todaysGains.map(({ kind }) => kind === 'solvedAlone');
+  expect([readLevel(student), dots]).toEqual([level, [level === 'practiced']]);
 
   student.sleep();
-  student.test(id, { points: 50 });
-  student.attempt('ca-rbac-subresources');
-  expect([listChanged(student, { kind: 'day' }), readStars(student, 'helm')]).toEqual([['rbac 4 +1'], 3]);
+  student.attempt('gen-rbac-2-3');
+  expect(readLevel(student)).toBe('practiced');
 });
 
-it('gives no star for drills, the solution, the solved part of a test, or a withdrawn result', () => {
+it('keeps a shown repair in an export, once for each day, and leaves an earlier solve alone', () => {
   const student = new Student();
-  student.drill('rbac');
-  student.attempt('ca-rbac-subresources', { helped: true });
-  student.test('rbac', { points: 90, lostSkills: ['helm'] });
-  student.test('rbac', { withdrawn: true });
+  student.attempt('gen-rbac-2-2');
+  showRepair(student);
+  student.now += minute;
+  showRepair(student);
 
-  expect(readStars(student)).toBe(0);
+  const other = new Student();
+  other.now = student.now;
+  for (const _ of [1, 2]) other.progress.imported(student.progress.exported(), 'progress.json');
+  expect([other.store.readProgress().shownAnswers, readLevel(other)]).toEqual([
+    [{ lab: 'gen-rbac-2-1', at: student.now - minute }],
+    'practiced',
+  ]);
 });
 
-it('counts each task once, and keeps the fifth star for a test', () => {
-  const student = new Student();
-  const stars = [1, 1, 2, 3, 4, 5].map((seed) => {
-    student.attempt(`gen-rbac-2-${seed}`, { hints: 2 });
-    return readStars(student);
-  });
-  student.test('rbac');
-
-  expect([...stars, readStars(student)]).toEqual([1, 1, 2, 3, 4, 4, 5]);
-});
-
-it.each(['dated', 'undated'])('neither adds nor removes a star when a tutorial is repeated: %s', (kind) => {
+it.each(['dated', 'undated'])('raises no level when a tutorial is repeated: %s', (kind) => {
   const student = new Student();
   const { id } = student.store.tutorials().find(({ skills }) => skills.includes('rbac'))!;
   student.complete({ kind: 'tutorial', id });
-  expect(listChanged(student, { kind: 'tutorial', id })).toContain('rbac 1 +1');
+  expect(listChanges(student, { kind: 'tutorial', id })).toContain('rbac notYet learned');
 
   if (kind === 'undated') student.store.changeProgress((draft) => void delete draft.tutorials);
-  student.sleep();
-  student.test('rbac');
   student.sleep(40);
-  expect(readStars(student)).toBe(3);
-
   student.complete({ kind: 'tutorial', id });
-  expect([listChanged(student, { kind: 'day' }), readStars(student)]).toEqual([[], 3]);
+  expect(listChanges(student, { kind: 'tutorial', id })).toContain('rbac learned');
 });
 
 it('gives the estimates that the user saw before and after a test, and none for practice', () => {

@@ -1,4 +1,4 @@
-// Proves the promises of the plan, as docs/readiness.md states them, for whole courses with the built-in content.
+// Proves the promises of the plan, as src/practice/progress/study/README.md states them, for whole courses with the built-in content.
 // @module-tag nightly
 import { expect, it } from 'vitest';
 import { findFollowUp } from '#practice/families/followUp.ts';
@@ -7,16 +7,15 @@ import type { StudyGoal } from '#practice/progress/index.ts';
 import {
   computeReadiness,
   formatDay,
-  isFailure,
   isPending,
   isRequired,
+  levelOf,
   type PlanItem,
   StudyModel,
-  sumStars,
+  skillLevels,
 } from '#practice/progress/study/index.ts';
 import { buildTask, outlineDrawnTask } from '#practice/progress/study/sources.ts';
 import { readBuiltInCatalog } from './catalog.ts';
-import { Learner } from './learner.ts';
 import { Student } from './student.ts';
 import { followPlan, OneSkillFailer, SubjectLearner, summarizeCourse, WeekendLearner } from './subjectLearner.ts';
 
@@ -35,7 +34,8 @@ type Course = [
   pattern: keyof typeof attendance,
 ];
 
-const countStars = (model: StudyModel): number => sumStars(computeReadiness(model).skills);
+const sumLevels = (model: StudyModel): number =>
+  computeReadiness(model).skills.reduce((sum, skill) => sum + skillLevels.indexOf(levelOf(skill)), 0);
 
 function followCourse(...[experience, minutes, length, pattern]: Course) {
   const student = new Student({ missesOneIn: 7, pace: 1 }, catalog);
@@ -48,9 +48,9 @@ function followCourse(...[experience, minutes, length, pattern]: Course) {
     for (const item of items) student.complete(item);
 
     const model = new StudyModel(store);
-    const stars = countStars(model);
+    const levels = sumLevels(model);
     student.sleep();
-    return { day: model.today, time: plan?.time, items, stars };
+    return { day: model.today, time: plan?.time, items, levels };
   });
   return { store, days, items: days.flatMap(({ items }) => items) };
 }
@@ -142,7 +142,7 @@ it.each<Course>([
     withoutRound: items
       .filter(({ kind, id }, i) => kind === 'tutorial' && items[i + 1]?.id !== `tutorial-${id}`)
       .map(({ id }) => id),
-    falls: days.filter(({ stars }, i) => stars < (days[i - 1]?.stars ?? 0)),
+    falls: days.filter(({ levels }, i) => levels < (days[i - 1]?.levels ?? 0)),
     hasReadTechnique: items.slice(0, firstMockExam).some(({ id }) => id === 'exam-technique'),
   }).toEqual({ unmet: [], lateDrills: [], untaught: [], withoutRound: [], falls: [], hasReadTechnique: true });
 });
@@ -172,39 +172,13 @@ it.each([
 
     return [
       ...(day < 0 || labDay < 0 || labDay > day + 1 ? [`${tutorial.id}: lab`] : []),
-      ...(!test && length - day >= 21 ? [`${tutorial.id}: test`] : []),
+      ...(!test ? [`${tutorial.id}: test`] : []),
     ];
   });
   const { tasks } = new StudyModel(store);
   const unmet = catalog.skills.filter(({ id }) => !tasks.some(({ skills }) => skills.includes(id))).map(({ id }) => id);
+  if (process.env.CKA_LAB_PRINT_FIGURES) console.log(`Skills met in no task: ${unmet.join(', ')}`);
   expect({ faults, unmet, untaught: listUntaught(log) }).toEqual({ faults: [], unmet: [], untaught: [] });
-});
-
-it('never lowers the stars of learners who also fail, and raises them with three of five solved labs', () => {
-  const courses = [
-    ['improving', 4, 'new', 59],
-    ['improving', 5, 'some', 28],
-    ['steady', 1, 'some', 28],
-  ] as const;
-  const results: { kind: string; isFailed: boolean; gain: number }[] = [];
-  for (const [learner, seed, experience, days] of courses) {
-    let before = 0;
-    new Learner(learner, seed).runCourse({ experience, minutes: 45 }, days, ({ kind, id }, sources) => {
-      const model = new StudyModel(sources);
-      const task = model.tasks.findLast((one) => one.id === id);
-      const stars = countStars(model);
-      results.push({ kind, isFailed: task !== undefined && isFailure(task), gain: stars - before });
-      before = stars;
-    });
-  }
-
-  const solved = results.filter(({ kind, isFailed }) => (kind === 'lab' || kind === 'incident') && !isFailed);
-  const raising = solved.filter(({ gain }) => gain > 0);
-  if (process.env.CKA_LAB_PRINT_FIGURES) console.log(`${raising.length} of ${solved.length} solved labs earn a star`);
-
-  expect(results.filter(({ isFailed }) => isFailed).length).toBeGreaterThan(50);
-  expect(results.filter(({ gain }) => gain < 0)).toEqual([]);
-  expect(raising.length / solved.length).toBeGreaterThanOrEqual(0.6);
 });
 
 it.each([

@@ -43,7 +43,7 @@ describe('the first estimate', () => {
   });
 });
 
-it('has the figures of the example in docs/readiness.md', () => {
+it('has the figures of the examples in docs/readiness.md and the README of the model', () => {
   const afterTests = (pace: number): Student =>
     testEachDomain(testEachDomain(new Student({ pace }), { points: 80 }), { points: 80 });
   const student = afterTests(1);
@@ -63,17 +63,17 @@ it('practice neither gives an estimate nor moves one', () => {
   expect(scoreOf(student)).toEqual(before);
 });
 
-it('the hard exam earns stars, but is neither evidence nor the recent exam', () => {
+it('the hard exam proves skills, but is neither evidence nor the recent exam', () => {
   const student = testEachDomain(testEachDomain(new Student()));
-  const countStars = (): number =>
-    student.progress.changesOf({ kind: 'day' }).skills.reduce((sum, { stars }) => sum + stars, 0);
-  const before = { score: scoreOf(student), gaps: gapsOf(student), stars: countStars() };
+  const countProven = (): number =>
+    student.progress.readiness().skills.filter(({ state }) => state === 'proven').length;
+  const before = { score: scoreOf(student), gaps: gapsOf(student), proven: countProven() };
   expect(before.gaps).toContain('exam-minutes');
 
   student.takeExam('hard', 100);
 
   expect({ score: scoreOf(student), gaps: gapsOf(student) }).toEqual({ score: before.score, gaps: before.gaps });
-  expect(countStars()).toBeGreaterThan(before.stars);
+  expect(countProven()).toBeGreaterThan(before.proven);
   expect(student.session.exam.report().estimate).toBeUndefined();
 });
 

@@ -308,7 +308,7 @@ export class Learner {
   }
 
   /** Stops when the daily time is spent, except for exams and pages. */
-  private followPlan(onDone?: (item: PlanItem) => void): void {
+  private followPlan(): void {
     const { items, minutes } = buildStudyPlan(new StudyModel(this.sources));
     const end = this.now + minutes * minute;
     for (const item of items.filter(isPending)) {
@@ -324,7 +324,6 @@ export class Learner {
       else if (item.id === finalCheckItem.id) this.takeFinalCheck();
       else if (item.kind === 'drill') this.drill(item.id);
       else if (item.kind !== 'page') this.attempt(item.id);
-      onDone?.(item);
     }
   }
 
@@ -357,15 +356,6 @@ export class Learner {
     // Every plan is measured with the same exams.
     this.random = createRandom(this.seed);
     return { estimateDay, truth: this.measureTruth() };
-  }
-
-  /** Follows the plan on every day before the exam. `onDone` is called after each item. */
-  runCourse(goal: StudyGoal, days: number, onDone: (item: PlanItem, sources: StudySources) => void): void {
-    this.progress.goal = { ...goal, examDate: formatDay(this.sources.day(this.now) + days) };
-    for (let number = 0; number < days; number++) {
-      this.followPlan((item) => onDone(item, this.sources));
-      this.sleep();
-    }
   }
 
   /** Studies for six weeks. */

@@ -14,6 +14,8 @@ import {
   nameExam,
   parseDay,
 } from '#practice/progress/study/index.ts';
+import { StudyModel } from '#practice/progress/study/model.ts';
+import { listTriedSkills } from '#practice/progress/study/unmet.ts';
 import { fixedCatalog } from './catalog.ts';
 import { Student } from './student.ts';
 
@@ -226,7 +228,7 @@ describe('the exam date', () => {
     student.attempt('ts-top-pod-to-file', { points: 0 });
     student.complete({ kind: 'tutorial', id: 'rbac' });
     const { skills } = student.progress.plan();
-    const { tried } = student.progress.snapshot();
+    const tried = listTriedSkills(new StudyModel(student.store));
     const skillsOfTutorial = (id: string) => fixedCatalog.tutorials.find((one) => one.id === id)!.skills;
     expect([...tried].sort()).toEqual(
       [...student.outline('ts-top-pod-to-file').skills!, ...skillsOfTutorial('rbac')].sort(),

@@ -1,6 +1,10 @@
 // Tests the states of a skill, its next step, and the choice of a test from the real task families.
 import { describe, expect, it } from 'vitest';
 import { readinessFields } from '#app/cli/text/readinessText.ts';
+import { loadTranslations } from '#app/content/translations.ts';
+import { renderSkillTable } from '#app/ui/text/progress.ts';
+import { createTheme } from '#app/ui/text/theme.ts';
+import { stripStyles } from '#app/ui/text/width.ts';
 import { parseGeneratedId } from '#practice/families/id.ts';
 import { outlineGeneratedTask } from '#practice/families/index.ts';
 import { domainWeights, nominalMinutesOf } from '#practice/labs/index.ts';
@@ -32,7 +36,7 @@ it('a skill goes from its tutorial to a lab and a test, is due again, and loses 
     ],
     [
       () => student.attempt(student.progress.snapshot().describeSkill('deployments').step?.id ?? '', { hints: 2 }),
-      'practiced test',
+      'learned test',
     ],
     [takeStep, 'proven test'],
     [() => student.sleep(13), 'proven test'],
@@ -146,4 +150,40 @@ it('keeps the mark of a secondary skill whose own checks passed', () => {
     ['tried', true],
     ['practiced', undefined],
   ]);
+});
+
+it('shows no percentage beside a proven skill, and does not call it the weakest', () => {
+  const student = new Student();
+  student.test('gen-helm-2-1', { points: 0 });
+  student.sleep(3);
+  student.test('gen-helm-2-9');
+
+  const readiness = student.progress.readiness();
+  const rows = renderSkillTable(readiness, { theme: createTheme(0), translations: loadTranslations('en'), width: 50 });
+  expect(readiness.skills.find(({ id }) => id === 'helm')).toMatchObject({ state: 'proven', strength: 0 });
+  expect([
+    rows
+      .map(stripStyles)
+      .find((row) => row.includes('Helm'))
+      ?.trim()
+      .replace(/ +/g, ' '),
+    readiness.weakest,
+  ]).toEqual(['Helm ■ proven', null]);
+});
+
+it.each([
+  [90, true],
+  [100, false],
+])('after an exam with %i points, an easy lab on a skill that it has proven is offered: %s', (score, isOffered) => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'some', minutes: 720 });
+  student.takeExam('mock-a', 100);
+  student.store.changeProgress(({ exams }) => void Object.assign(exams[0]!, { score }));
+  student.sleep();
+
+  const proven = student.progress.readiness().skills.flatMap(({ id, state }) => (state === 'proven' ? id : []));
+  const labs = student.progress.plan().items.flatMap(({ kind, id }) => (kind === 'lab' ? student.outline(id) : []));
+  expect(labs.some(({ difficulty, skills }) => difficulty === 1 && skills?.some((id) => proven.includes(id)))).toBe(
+    isOffered,
+  );
 });

@@ -59,7 +59,7 @@ it("states the cause of a lab's untouched fault without the links that lead to i
   expect(listHints(lab, prepareLabCached(lab)).at(-1)?.text).toMatchSnapshot();
 });
 
-it('opens the solution at the repair that the last hint names, which costs the star', () => {
+it('opens the solution at the repair that the last hint names, which counts as the solution', () => {
   const { session } = open('service-protocol');
   session.hint(words);
   expect(session.peekSolution().next).toBe(0);

@@ -1,6 +1,7 @@
-// Divides the rows of the home screen among the figure, the gains, the list of the day, the slips and the skills.
+// Divides the rows of Home among the figure, the gains, the list of the day, the slips, and the skills or the course.
 import { Box } from 'ink';
 import { type ComponentProps, useEffect, useState } from 'react';
+import type { TutorialStanding } from '#practice/progress/study/index.ts';
 import type { DailyEstimate, ProgressSnapshot } from '#practice/session/index.ts';
 import type { TerminalSize } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
@@ -10,8 +11,9 @@ import { Lines } from '../../frame/text.tsx';
 import { type DayEnd, renderTrend } from '../../text/estimate.ts';
 import { nameVerdict } from '../../text/readiness.ts';
 import { groupByDomain, type RatedSkill } from '../../text/skillBars.ts';
+import { CoursePanel } from './coursePanel.tsx';
 import { DomainPanel, type SkillSelection } from './domainPanel.tsx';
-import { type DayGains, GainPanel, measureGainPanel, pushesOutSkills } from './gainPanel.tsx';
+import { type DayGains, GainPanel, measureGainPanel } from './gainPanel.tsx';
 import { measureSkillList, SkillList } from './skillList.tsx';
 import { SkillPanel } from './skillPanel.tsx';
 import { SlipPanel } from './slipPanel.tsx';
@@ -20,9 +22,12 @@ import { addDaysLeft, type HomeTop, renderTop } from './top.ts';
 
 export interface HomeContent extends Pick<DayList, 'plan' | 'tomorrow'> {
   snapshot: ProgressSnapshot;
-  gained: SkillSelection['gained'];
+  /** Set while a beginner has tutorials left. */
+  course: readonly TutorialStanding[] | undefined;
+  /** Set once today's list is done, or nearly so. */
+  dayGains: DayGains | undefined;
   /** Set once today's list is done. */
-  dayEnd: (DayEnd & DayGains) | undefined;
+  dayEnd: DayEnd | undefined;
 }
 
 interface BodyProps {
@@ -64,15 +69,18 @@ const Top = ({ lines, below, hasSpareRow }: HomeTop & { hasSpareRow?: boolean })
 
 const measureBars = ({ skills }: SkillSelection): number => panelRows + groupByDomain(skills).length;
 
-/** Divides the rows that the top leaves. If they are short, the list of the day and the gains push out the bars. */
+/**
+ * Divides the rows that the top leaves. If they are short, the list of the day and the gains push out the bars, or the
+ * course in their place.
+ */
 function divideRows(size: TerminalSize, figure: number, { content, day, slips, selection }: BodyProps) {
   const list = measureDayList(day);
   const minList = Math.min(minListHeight, list.list);
   const slipHeight = slips.slips.length > 0 ? panelRows + slips.slips.length : 0;
-  const allGains = content.dayEnd ? measureGainPanel(content.dayEnd) : 0;
+  const allGains = content.dayGains ? measureGainPanel(content.dayGains) : 0;
   const body = bodyHeight(size) - 1 - slipHeight;
-  const fitsBars = body - figure - allGains - measureBars(selection) >= (day.tomorrow ? minList : minListHeight);
-  const hasBars = fitsBars && !(content.dayEnd && pushesOutSkills(content.dayEnd));
+  const listBesideBars = content.dayGains ? list.list : minListHeight;
+  const hasBars = body - figure - allGains - measureBars(selection) >= listBesideBars;
   const free = body - (hasBars ? measureBars(selection) : 0);
 
   const hasMargin = free - figure - Math.min(allGains, panelRows + 1) > list.list;
@@ -91,7 +99,7 @@ function divideRows(size: TerminalSize, figure: number, { content, day, slips, s
   const gap = isWide(size) && room - gaps >= Math.min(wanted, list.full) ? 1 : 0;
   const listRoom = room - gap * otherPanels;
   const height = Math.min(listRoom, wanted + (day.tomorrow ? gap : 0));
-  return { hasMargin, top, gains, height, gap, hasBars, hasSpareRow: listRoom > height };
+  return { hasMargin, top, gains, height, gap, hasBars, spare: listRoom - height };
 }
 
 export function HomeBody(props: BodyProps) {
@@ -100,8 +108,10 @@ export function HomeBody(props: BodyProps) {
   const { size } = app;
   const history = useHistory(content.snapshot, hasTrend(size));
   const { lines, below } = renderTop(app, content);
-  const { hasMargin, top, gains, height, gap, hasBars, hasSpareRow } = divideRows(size, lines.length, props);
+  const { hasMargin, top, gains, height, gap, hasBars, spare } = divideRows(size, lines.length, props);
   const trend = renderTrend(history, Math.min(maxTrendRows, height - panelRows - 1), app.textStyle(trendWidth));
+  const { course, dayGains, snapshot } = content;
+  const courseHeight = measureBars(selection) + Math.max(0, spare - Number(below !== ''));
   const width = size.columns - 2 - (trend.length > 0 ? trendWidth + 3 : 0);
 
   return (
@@ -109,9 +119,9 @@ export function HomeBody(props: BodyProps) {
       <Top
         lines={addDaysLeft(app, (hasMargin ? ['', ...lines] : lines).slice(0, top), content)}
         below={below}
-        hasSpareRow={hasSpareRow}
+        hasSpareRow={spare > 0}
       />
-      {gains > 0 && content.dayEnd && <GainPanel {...content.dayEnd} height={gains} gap={gap} />}
+      {gains > 0 && dayGains && <GainPanel {...dayGains} height={gains} gap={gap} />}
       <Box columnGap={3} flexShrink={0}>
         <TodayPanel day={day} width={width} height={height} isFocused={!slips.selected} />
         {trend.length > 0 && (
@@ -121,7 +131,8 @@ export function HomeBody(props: BodyProps) {
         )}
       </Box>
       {slips.slips.length > 0 && <SlipPanel {...slips} gap={gap} />}
-      {hasBars && <DomainPanel {...selection} gap={gap} />}
+      {hasBars && course && <CoursePanel course={course} today={snapshot.today} height={courseHeight} gap={gap} />}
+      {hasBars && !course && <DomainPanel {...selection} gap={gap} />}
     </>
   );
 }
@@ -148,13 +159,7 @@ export function SkillsBody({ content, selection, detail }: SkillsBodyProps) {
       {hasTop && <Top lines={addDaysLeft(app, top, content)} below={below} />}
       <Box columnGap={3} flexShrink={0}>
         {(hasBoth || !detail.isFocused) && (
-          <SkillList
-            {...selection}
-            tried={content.snapshot.tried}
-            isFocused={!detail.isFocused}
-            width={listWidth}
-            height={height}
-          />
+          <SkillList {...selection} isFocused={!detail.isFocused} width={listWidth} height={height} />
         )}
         {(hasBoth || detail.isFocused) && <SkillPanel {...detail} width={detailWidth} height={height} />}
       </Box>

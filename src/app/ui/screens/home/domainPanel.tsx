@@ -14,8 +14,6 @@ import {
 
 export interface SkillSelection {
   skills: readonly RatedSkill[];
-  /** The IDs of the skills that have gained a star today. */
-  gained: ReadonlySet<string>;
   /** The IDs of the skills that the plan has next, in its order. */
   planned: readonly string[];
   selected: RatedSkill | undefined;
@@ -26,7 +24,7 @@ export interface SkillSelection {
 }
 
 /** `gap` is the number of blank rows below the title line. A click opens the skills of that domain. */
-export function DomainPanel({ skills, gained, planned, selected, onSelect, gap }: SkillSelection & { gap: number }) {
+export function DomainPanel({ skills, planned, selected, onSelect, gap }: SkillSelection & { gap: number }) {
   const app = useApp();
   const style = useTextStyle();
   const click = ({ y }: { y: number }): void => {
@@ -38,11 +36,11 @@ export function DomainPanel({ skills, gained, planned, selected, onSelect, gap }
   return (
     <Panel
       title={app.translate(selected ? 'map.domains' : 'map.title')}
-      note={renderBarLegend(skills, gained, style)}
+      note={renderBarLegend(skills, style)}
       gaps={[1, gap]}
     >
       <Region onClick={click}>
-        <Lines lines={renderDomainBars(skills, gained, style, selected?.domain)} />
+        <Lines lines={renderDomainBars(skills, style, selected?.domain)} />
       </Region>
     </Panel>
   );

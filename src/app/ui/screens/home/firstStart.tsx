@@ -34,7 +34,7 @@ const maxWidth = 62;
 const logoRows = 4;
 
 /** Bars that fill from the left, as on Home. */
-const chooseLogoCell = (position: number): CellKind => (position < 5 ? 'threeStars' : position < 9 ? 'star' : 'noStar');
+const chooseLogoCell = (position: number): CellKind => (position < 5 ? 'proven' : position < 9 ? 'learned' : 'notYet');
 
 function Logo({ skillCount }: { skillCount: number }) {
   const app = useApp();

@@ -7,8 +7,8 @@ import { renderDayFacts } from '../../text/dayFacts.ts';
 import { renderGainRows } from '../../text/gains.ts';
 import { renderGainMark } from '../../text/glyphs.ts';
 
-/** The limits keep the end of a day quick to read. `cka-lab plan` lists all gains. */
-const maxRows = { alone: 5, withSkills: 3 };
+/** The limit keeps the end of a day quick to read. `cka-lab plan` lists all gains. */
+const maxRows = 5;
 
 export interface DayGains {
   gains: readonly Gain[];
@@ -17,11 +17,9 @@ export interface DayGains {
 
 /** Without the gap below the title. A day that has gained nothing has no panel. */
 export function measureGainPanel({ gains, facts }: DayGains): number {
-  const rows = Math.min(maxRows.alone, gains.length) + Math.min(1, facts.length);
+  const rows = Math.min(maxRows, gains.length) + Math.min(1, facts.length);
   return rows > 0 ? panelRows + rows : 0;
 }
-
-export const pushesOutSkills = ({ gains }: DayGains): boolean => gains.length > maxRows.withSkills;
 
 export function GainPanel({ gains, facts, height, gap }: DayGains & { height: number; gap: number }) {
   const app = useApp();

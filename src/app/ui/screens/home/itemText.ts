@@ -25,14 +25,14 @@ export function formatItemTitle(app: App, item: PlanItem): string {
   return tutorial ? tutorialText(translations, tutorial, 'title') : formatTaskTitle(translations, item);
 }
 
-function formatCause(app: App, { hidesFault, ...cause }: PlanItem['cause']): string {
+function formatCause(app: App, { hidesFault, isSkipped, ...cause }: PlanItem['cause']): string {
   const { translations } = app.deps;
   if (hidesFault) return app.translate('home.causes.incident');
 
   if (cause.kind === 'lost-test') return app.translate('home.causes.lost-test', { points: cause.points });
 
   const days = 'daysAgo' in cause ? cause.daysAgo : 0;
-  return app.translate(`home.causes.${cause.kind}`, {
+  return app.translate(`home.causes.${isSkipped ? 'skipped-unit-test' : cause.kind}`, {
     ...cause,
     ...('slip' in cause && {
       slip: formatSlipText(translations, cause.slip, 'title'),

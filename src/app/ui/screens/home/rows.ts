@@ -171,12 +171,12 @@ export function listSkillRows(app: App, snapshot: ProgressSnapshot, skill: strin
   const tutorials = session.tutorial
     .list()
     .filter(({ tutorial }) => tutorial.skills.includes(skill))
-    .map(({ tutorial, state }): HomeRow => {
+    .map(({ tutorial, state, isSkipped }): HomeRow => {
       const { id, minutes } = tutorial;
       const title = tutorialText(deps.translations, tutorial, 'title');
       return {
         ...row('tutorial', id, title, minutes, () => openTutorial(app, id)),
-        ...(state === 'finished' && finished),
+        ...(isSkipped ? { right: app.translate('home.states.skipped') } : state === 'finished' && finished),
       };
     });
   const labs = session

@@ -1,6 +1,6 @@
-// The home screen: one figure, the list of the day, the slips that recur, and the skills.
+// The home screen: one figure, the list of the day, the slips that recur, and the skills or the course.
 import { useMemo, useState } from 'react';
-import { type RecurringSlip, rankBySkills, type StudyPlan } from '#practice/progress/study/index.ts';
+import { isDayEnding, type RecurringSlip, rankBySkills, type StudyPlan } from '#practice/progress/study/index.ts';
 import type { LossView, ProgressSnapshot } from '#practice/session/index.ts';
 import type { App, AppScreen, TerminalSize } from '../../context.ts';
 import { type Action, appAction, closeAction, docsAction, enterAction } from '../../frame/actions.ts';
@@ -71,7 +71,7 @@ const listPlannedSkills = ({ plan, tomorrow, snapshot }: HomeContent): string[] 
 
 function Home({ content }: { content: HomeContent }) {
   const app = useApp();
-  const { plan, tomorrow, snapshot, gained } = content;
+  const { plan, tomorrow, snapshot } = content;
   const { losses } = snapshot;
   const { skills } = snapshot.readiness;
   const planned = useMemo(() => listPlannedSkills(content), [content]);
@@ -102,7 +102,7 @@ function Home({ content }: { content: HomeContent }) {
     setLoss(loss);
     setFocus('skills');
   };
-  const selection = { skills, gained, losses, planned, selected: skill, selectedLoss, onSelect };
+  const selection = { skills, losses, planned, selected: skill, selectedLoss, onSelect };
   const style = app.textStyle(app.size.columns);
   const note = isWide(app.size)
     ? [app.translate('home.day', { n: countDays(snapshot) }), describeExamDay(plan, style)]
@@ -132,7 +132,6 @@ function describeDayEnd({ items }: StudyPlan, snapshot: ProgressSnapshot): HomeC
     hasUnsolved: items.some(isUnsolved),
     lowerEstimate: snapshot.findLowerEstimate(),
     gains: snapshot.todaysGains,
-    facts: snapshot.listDayFacts(),
   };
 }
 
@@ -143,11 +142,13 @@ export function homeScreen(app: App): AppScreen {
   const plan = readToday(app);
   const snapshot = progress.snapshot();
   const tomorrow = plan.items.some(isLeft) ? undefined : plan.daysLeft === 0 ? [] : progress.tomorrow().items;
+  const showsGains = plan.items.length > 0 && (tomorrow !== undefined || isDayEnding(plan));
   const content = {
     plan,
     snapshot,
     tomorrow,
-    gained: new Set(snapshot.listTodaysChanges().flatMap(({ id, gain }) => (gain > 0 ? id : []))),
+    course: snapshot.listCourse(),
+    dayGains: showsGains ? { gains: snapshot.todaysGains, facts: snapshot.listDayFacts() } : undefined,
     dayEnd: tomorrow && describeDayEnd(plan, snapshot),
   };
   // A loss that turns out to be a slip leaves the plan.

@@ -1,4 +1,5 @@
-// The skills of one domain by name, with their stars and their open losses.
+// The skills of one domain by name, with their levels and their open losses.
+import { levelOf } from '#practice/progress/study/index.ts';
 import type { LossView } from '#practice/session/index.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { Region } from '../../frame/layout.tsx';
@@ -6,11 +7,12 @@ import { List, type ListRow } from '../../frame/list.tsx';
 import { Panel, panelRows } from '../../frame/panel.tsx';
 import { firstVisibleRow } from '../../frame/scrollView.tsx';
 import { Lines } from '../../frame/text.tsx';
-import { renderStars } from '../../text/glyphs.ts';
+import { renderCell } from '../../text/glyphs.ts';
+import { renderNamedCell } from '../../text/levels.ts';
 import { renderListRows } from '../../text/listRows.ts';
 import { describeNextStep } from '../../text/losses.ts';
 import { formatReportedTitle } from '../../text/report.ts';
-import { findFirstSkill, groupByDomain, type RatedSkill, renderLostPoints } from '../../text/skillBars.ts';
+import { findFirstSkill, groupByDomain, type RatedSkill } from '../../text/skillBars.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { formatSkillTitle } from '../../text/titles.ts';
 import { widthOf } from '../../text/width.ts';
@@ -18,7 +20,6 @@ import type { SkillSelection } from './domainPanel.tsx';
 
 interface SkillListProps extends SkillSelection {
   selected: RatedSkill;
-  tried: ReadonlySet<string>;
   isFocused: boolean;
   width: number;
   height: number;
@@ -29,7 +30,7 @@ interface SkillEntry {
   loss?: LossView;
 }
 
-const columns = ['fill', 'right', 'right'] as const;
+const columns = ['fill', 'right', 'left'] as const;
 
 /** Each skill, followed by its open losses. */
 const listEntries = (skills: readonly RatedSkill[], losses: readonly LossView[]): SkillEntry[] =>
@@ -42,10 +43,10 @@ const listEntries = (skills: readonly RatedSkill[], losses: readonly LossView[])
 export const measureSkillList = ({ skills, losses }: SkillSelection): number =>
   panelRows + Math.max(0, ...groupByDomain(skills).map((row) => listEntries(row.skills, losses).length));
 
-/** A loss has no stars, so its row spans their column. */
-function toRow(entry: SkillEntry, tried: ReadonlySet<string>, style: TextStyle): ListRow<SkillEntry> {
+/** A loss has no level, so its row spans that column. */
+function toRow(entry: SkillEntry, style: TextStyle): ListRow<SkillEntry> {
   const { skill, loss } = entry;
-  const { theme, translations } = style;
+  const { translations } = style;
   if (loss)
     return {
       item: entry,
@@ -53,15 +54,12 @@ function toRow(entry: SkillEntry, tried: ReadonlySet<string>, style: TextStyle):
       isSpanning: true,
     };
 
-  const mark = skill.hasLostPoints ? renderLostPoints(style) : '';
-  const stars = tried.has(skill.id)
-    ? renderStars(skill.stars, theme)
-    : theme.quiet(translations.format('map.notTried'));
-  return { item: entry, cells: [formatSkillTitle(translations, skill), mark, stars] };
+  const mark = skill.hasLostPoints ? renderCell('lostPoints', style.theme) : '';
+  return { item: entry, cells: [formatSkillTitle(translations, skill), mark, renderNamedCell(levelOf(skill), style)] };
 }
 
 export function SkillList(props: SkillListProps) {
-  const { skills, tried, losses, planned, selected, selectedLoss, onSelect, isFocused, width, height } = props;
+  const { skills, losses, planned, selected, selectedLoss, onSelect, isFocused, width, height } = props;
   const app = useApp();
   const { theme } = app;
   const style = app.textStyle(width);
@@ -80,7 +78,7 @@ export function SkillList(props: SkillListProps) {
   const chooser = `← ${theme.strong(app.translate(`home.domains.${own.domain}`))} →`;
   const entries = listEntries(own.skills, losses);
   const current = entries.find(({ skill, loss }) => skill === selected && loss === selectedLoss);
-  const rows = entries.map((entry) => toRow(entry, tried, style));
+  const rows = entries.map((entry) => toRow(entry, style));
   const listHeight = height - panelRows;
   const first = firstVisibleRow(rows.length, listHeight, current ? entries.indexOf(current) : 0);
   const select = ({ skill, loss }: SkillEntry): void => onSelect(skill, loss);

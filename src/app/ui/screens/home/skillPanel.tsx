@@ -1,14 +1,16 @@
 // The exercises of the selected skill, with the next step selected.
 import { useMemo, useState } from 'react';
+import { levelOf } from '#practice/progress/study/index.ts';
 import type { ProgressSnapshot, SkillDetail } from '#practice/session/index.ts';
 import { useApp } from '../../frame/hooks.ts';
 import { Region } from '../../frame/layout.tsx';
 import { List } from '../../frame/list.tsx';
 import { Panel, panelRows } from '../../frame/panel.tsx';
 import { Lines } from '../../frame/text.tsx';
-import { renderMark, renderStars } from '../../text/glyphs.ts';
+import { renderMark } from '../../text/glyphs.ts';
+import { renderNamedCell } from '../../text/levels.ts';
 import { renderListRows } from '../../text/listRows.ts';
-import { type RatedSkill, renderLostPoints } from '../../text/skillBars.ts';
+import type { RatedSkill } from '../../text/skillBars.ts';
 import { formatSkillTitle } from '../../text/titles.ts';
 import { type HomeRow, listSkillRows, toListRows } from './rows.ts';
 
@@ -94,8 +96,9 @@ export function SkillPanel({
     if (row) select(row);
     onFocus();
   };
+  const style = app.textStyle(width);
   const note =
-    renderStars(skill.stars, theme) + (skill.hasLostPoints ? `  ${renderLostPoints(app.textStyle(width))}` : '');
+    renderNamedCell(levelOf(skill), style) + (skill.hasLostPoints ? `  ${renderNamedCell('lostPoints', style)}` : '');
   return (
     <Panel
       title={formatSkillTitle(app.deps.translations, skill)}

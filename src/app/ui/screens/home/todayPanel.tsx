@@ -104,19 +104,18 @@ export function formatDayProgress(app: App, plan: StudyPlan): string {
     : `${renderSegments(items.filter(isDone).length, items.length, 24, app.theme)} ${left}`;
 }
 
-/** Today shows further rows if there is room, and tomorrow's list scrolls. */
+/** A list shows further rows if there is room, and otherwise scrolls. */
 const preferredRows = { today: 5, tomorrow: 1 };
 
 /** The lines of the sentence below the list. Tomorrow's items have none. */
 const countAboutRows = ({ tomorrow }: DayList): number => (tomorrow ? 0 : 2);
 
-const countMaxRows = ({ rows, tomorrow }: DayList): number =>
-  tomorrow ? Math.min(preferredRows.tomorrow, rows.length) : rows.length;
+const countPreferredRows = ({ tomorrow }: DayList): number => (tomorrow ? preferredRows.tomorrow : preferredRows.today);
 
 /** The rows of the panel with only its list, with the sentence below it, and with all items and margins. */
 export function measureDayList(day: DayList): Record<'list' | 'needed' | 'full', number> {
-  const count = Math.max(1, countMaxRows(day));
-  const list = panelRows + Math.min(preferredRows.today, count);
+  const count = Math.max(1, day.rows.length);
+  const list = panelRows + Math.min(countPreferredRows(day), count);
   const aboutRows = countAboutRows(day);
   return { list, needed: list + aboutRows, full: panelRows + count + (aboutRows > 0 ? aboutRows + 2 : 0) };
 }
@@ -140,7 +139,7 @@ export function TodayPanel({ day, isFocused, width, height }: TodayProps) {
   const app = useApp();
   const { tomorrow, rows, selected, select } = day;
   const aboutRows = countAboutRows(day);
-  const visible = Math.min(countMaxRows(day), Math.max(preferredRows.today, height - panelRows - aboutRows));
+  const visible = Math.min(rows.length, Math.max(countPreferredRows(day), height - panelRows - aboutRows));
   const gap = isWide(app.size) && height > panelRows + Math.max(1, visible) + aboutRows ? 1 : 0;
   const spare = height - panelRows - gap - visible - aboutRows;
   const finished = spare > 0 ? day.finished.slice(-spare) : [];

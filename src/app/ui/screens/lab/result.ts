@@ -29,7 +29,7 @@ export interface LabOutcome extends ShownCheck {
 
 /** What a lab that has just been solved without the solution has achieved. The result of a test opens with a hint. */
 function describeAchievement(app: App, { open, changes }: LabOutcome): string {
-  const isUnaided = open.hintsUsed === 0 && rulesOf(open).begins === 'atStart';
+  const isUnaided = open.hintsUsed === 0 && rulesOf(open).begins === 'atStart' && changes?.solved !== 'withHelp';
   if (changes && 'repair' in open) return app.translate('result.gains.repaired');
   if (changes && open.kind === 'retriedTest') return app.translate('result.gains.repairedTest');
   if (changes?.isFirstLab) return app.translate(isUnaided ? 'result.gains.firstUnaided' : 'result.gains.first');
@@ -110,7 +110,7 @@ export function showLabResult(app: App, outcome: LabOutcome, resume: (withSoluti
         ...describeOutcome(app, outcome),
         value: isTest ? score.points : undefined,
         mark: markOfPoints(score.points),
-        skills: score.passed && changes?.skills.some(({ isInvolved }) => isInvolved) ? changes.skills : undefined,
+        skills: score.passed ? changes?.skills : undefined,
       },
       task: lab.task,
       results: score.results,

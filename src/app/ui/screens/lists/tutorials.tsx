@@ -9,14 +9,16 @@ import { openTutorial } from '../sandbox/open.ts';
 import { tutorialText } from '../tutorial/text.ts';
 import { listSectionFooter } from './actions.ts';
 
-function tutorialRow(app: App, { tutorial, state, step = 0 }: TutorialSummary, index: number): ListRow<Tutorial> {
-  const status = state === 'new' ? '' : app.translate(`tutorial.list.${state}`, { n: step, of: tutorial.steps.length });
+function tutorialRow(app: App, summary: TutorialSummary, index: number): ListRow<Tutorial> {
+  const { tutorial, state, step = 0, isSkipped } = summary;
+  const name = isSkipped ? 'skipped' : state;
+  const status = state === 'new' ? '' : app.translate(`tutorial.list.${name}`, { n: step, of: tutorial.steps.length });
   const minutes = app.translate('tutorial.list.minutes', { count: tutorial.minutes });
   const title = tutorialText(app.deps.translations, tutorial, 'title');
   return {
     item: tutorial,
     cells: [String(index + 1), title, status, minutes],
-    mark: state === 'new' ? undefined : renderMark(state === 'finished' ? 'passed' : 'current', app.theme),
+    mark: state === 'new' || isSkipped ? undefined : renderMark(state === 'finished' ? 'passed' : 'current', app.theme),
     isFinished: state === 'finished',
   };
 }
@@ -24,7 +26,7 @@ function tutorialRow(app: App, { tutorial, state, step = 0 }: TutorialSummary, i
 export function tutorialsScreen(app: App): AppScreen {
   const tutorials = app.session.tutorial.list();
   const suggested = app.session.tutorial.find().id;
-  const count = tutorials.filter(({ state }) => state === 'finished').length;
+  const count = tutorials.filter(({ state, isSkipped }) => state === 'finished' && !isSkipped).length;
   const view = () => (
     <ListScreen
       section="tutorials"

@@ -66,7 +66,11 @@ export function listTaskHints(subject: ReportedTask, read: Set<string>): HintSou
     onShown: ({ ids = [] }) => {
       for (const id of ids) read.add(id);
     },
-    reveal,
+    reveal(number) {
+      const hint = reveal(number);
+      if (hint) app.session.reviews.recordAnswerShown(lab);
+      return hint;
+    },
     goBack: (command) => goBack(app, { id: lab, title }, findAttempt(subject), command),
   };
 }

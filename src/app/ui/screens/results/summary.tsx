@@ -5,15 +5,15 @@ import { useApp } from '../../frame/hooks.ts';
 import { Lines } from '../../frame/text.tsx';
 import { formatSpokenDuration, subtractDurations } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
+import { renderLevelChanges } from '../../text/levels.ts';
 import { type FigureParts, renderFigure } from '../../text/scales.ts';
-import { formatStarGain, renderStarFigure } from '../../text/stars.ts';
 
 export interface Summary extends Pick<FigureParts, 'value' | 'renderSide'> {
   mark: 'passed' | 'partial' | 'failed' | 'none';
   verdict: string;
   /** At most two. */
   lines: readonly string[];
-  /** Set after a success, which ends with its stars. */
+  /** Set after a success, which ends with the levels of its skills. */
   skills?: readonly SkillChange[] | undefined;
 }
 
@@ -26,8 +26,8 @@ export function renderSummary(app: App, { value, mark, verdict, lines, skills, r
   ];
   const style = app.textStyle(app.size.columns - 4);
   const rows = renderFigure({ value, color, lines: texts, ...(renderSide && { renderSide }) }, style);
-  const stars = skills ? renderStarFigure(skills, style) : [];
-  return ['', ...[...rows, ...texts.slice(rows.length), ...stars].filter(Boolean)];
+  const levels = renderLevelChanges(skills ?? [], style);
+  return ['', ...[...rows, ...texts.slice(rows.length), ...levels].filter(Boolean)];
 }
 
 export const ResultSummary = ({ summary }: { summary: Summary }) => (
@@ -56,7 +56,6 @@ export function describeEstimateChange(app: App, changes: ProgressChanges | unde
 
 /** What an exam has changed, in one line. */
 export function describeExamChanges(app: App, changes: ProgressChanges): string {
-  const stars = formatStarGain(changes.skills, app);
   const wonBack = changes.wonBack > 0 && app.translate('result.exam.wonBack', { count: changes.wonBack });
-  return [stars, describeEstimateChange(app, changes), wonBack].filter(Boolean).join(' · ');
+  return [describeEstimateChange(app, changes), wonBack].filter(Boolean).join(' · ');
 }

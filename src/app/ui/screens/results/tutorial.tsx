@@ -8,6 +8,7 @@ import { useApp } from '../../frame/hooks.ts';
 import { Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
+import { describeTutorialCount } from '../../text/course.ts';
 import { formatSpokenDuration } from '../../text/duration.ts';
 import { renderSegments } from '../../text/glyphs.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
@@ -26,6 +27,8 @@ interface TutorialOutcome {
   time: number | undefined;
   /** Whether the objects of the tutorial were deleted. */
   isCleaned: boolean;
+  /** The user passed only the challenge. */
+  isSkipped: boolean;
   skills: readonly SkillChange[];
   answers: PredictionAnswers;
   rows: readonly NextRow[];
@@ -106,6 +109,7 @@ function TutorialResult({
   tutorial,
   time,
   isCleaned,
+  isSkipped,
   skills,
   answers,
   rows,
@@ -118,15 +122,13 @@ function TutorialResult({
   const style = app.textStyle(size.columns - 2);
   const cleaned = isCleaned ? wrapText(app.translate('tutorial.finished.cleaned'), style.width - 2) : [];
   const details = [...renderCommands(tutorial, style), ...cleaned.map((line) => `  ${theme.quiet(line)}`)];
-  const summary: Summary = {
-    mark: 'passed',
-    verdict:
-      time === undefined
-        ? app.translate('result.finished')
-        : app.translate('result.finishedIn', { time: formatSpokenDuration(time, app.deps.translations) }),
-    lines: [position],
-    skills,
-  };
+  const finished =
+    time === undefined
+      ? app.translate('result.finished')
+      : app.translate('result.finishedIn', { time: formatSpokenDuration(time, app.deps.translations) });
+  const summary: Summary = isSkipped
+    ? { mark: 'passed', verdict: app.translate('result.skippedTutorial'), lines: [position] }
+    : { mark: 'passed', verdict: finished, lines: [position], skills };
   const heading = renderSummary(app, summary);
   const panels = [
     { title: app.translate('result.missedPredictions'), lines: renderMissedPredictions(tutorial, answers, style) },
@@ -157,11 +159,12 @@ export function finishTutorial(
   keepsObjects = false,
 ): AppScreen {
   const { session } = app;
-  const tutorial = session.tutorial.current().lab;
+  const { lab: tutorial, testOut } = session.tutorial.current();
+  const isSkipped = testOut === 'chosen';
   const lost = listLostTaskRows(app, tutorial);
   const isCleaned = session.tutorial.finish({ keepsObjects });
   const { skills } = session.progress.changesOf({ kind: 'tutorial', id: tutorial.id });
-  const outcome = { tutorial, time, isCleaned, skills, answers, rows: listNextRows(app, tutorial, lost) };
-  const position = app.translate('home.tutorialCount', session.progress.countTutorials());
+  const outcome = { tutorial, time, isCleaned, isSkipped, skills, answers, rows: listNextRows(app, tutorial, lost) };
+  const position = describeTutorialCount(session.progress.countTutorials(), app.deps.translations);
   return { view: () => <TutorialResult {...outcome} position={position} /> };
 }
