@@ -17,6 +17,7 @@ import {
 import { createAnswerFileReader } from '../../runner/userFiles.ts';
 import { createLabWorld } from '../../runner/world.ts';
 import { commandNameOf, usesCluster } from '../hints/stepHint.ts';
+import { findWrongNamespace, type WrongNamespace } from './stepNamespace.ts';
 import { findStepTypo, type StepTypo } from './stepTypo.ts';
 
 export interface TypedCommand {
@@ -42,7 +43,7 @@ interface StepSubject {
  */
 export type StepStatus =
   | { kind: 'untouched' | 'partial' | 'waiting' | 'stalled' | 'done' }
-  | { kind: 'incomplete'; hasFailed?: true; typo?: StepTypo }
+  | { kind: 'incomplete'; hasFailed?: true; typo?: StepTypo; namespace?: WrongNamespace }
   | { kind: 'broken'; subject?: StepSubject; typo?: StepTypo };
 
 /** The sandbox has no working directory on the user's computer. */
@@ -88,6 +89,8 @@ export class StepTracker {
   /** The cluster's time when the user was first advised to wait or to try again. */
   private waitingSince: number | undefined;
   private isStalled = false;
+  /** For a command that has succeeded without completing the step. */
+  private traced: { command: TypedCommand; namespace: WrongNamespace | undefined } | undefined;
 
   constructor(
     readonly tutorial: Tutorial,
@@ -108,8 +111,18 @@ export class StepTracker {
     this.openedAt ??= cluster.now;
     this.unmet = checkTutorialStep(cluster, this.tutorial, this.step);
     this.subject = this.findStuckPod(cluster, this.openedAt);
+    const isComplete = !this.unmet && this.hasOutput;
+    if (!isComplete) this.traceNamespace(cluster);
     this.timeWait(cluster.now);
-    return !this.unmet && this.hasOutput;
+    return isComplete;
+  }
+
+  private traceNamespace({ state }: Cluster): void {
+    const command = this.commands.at(-1);
+    const status = this.currentStatus;
+    if (!command || this.traced?.command === command || status.kind !== 'incomplete' || status.hasFailed) return;
+
+    this.traced = { command, namespace: findWrongNamespace(state, this.step, command.line) };
   }
 
   get isWaiting(): boolean {
@@ -127,6 +140,8 @@ export class StepTracker {
   /** The status of a step that is not complete. */
   get status(): StepStatus {
     const status = this.currentStatus;
+    const namespace = this.traced?.command === this.commands.at(-1) ? this.traced?.namespace : undefined;
+    if (status.kind === 'incomplete' && namespace) return { ...status, namespace };
     if (this.isStalled && /^(waiting|incomplete)$/.test(status.kind)) return { kind: 'stalled' };
     if (status.kind !== 'incomplete' && status.kind !== 'broken') return status;
     const typo = findStepTypo(this.step, this.commands.at(-1)?.line ?? '');

@@ -384,6 +384,27 @@ it.each([
   expect(() => loadSecond(step)).toThrow(message);
 });
 
+it('names the namespace of a command that has succeeded in the wrong one', () => {
+  const store = createStore(readTutorials().find(({ id }) => id === 'inspect'));
+  const runner = new TutorialRunner(store);
+  runner.enter('inspect');
+  while (runner.current().steps.page < 6) runner.skipStep();
+  const type = (line: string) =>
+    store.withCluster((cluster) => {
+      runner.recordCommand(typeCommand(cluster, createTerminal(cluster), runner.current().lab.steps[5]!, line));
+      runner.recheck(cluster);
+      return runner.current().status;
+    });
+  const usedIn = (used: string) => ({ kind: 'incomplete', namespace: { used, wanted: 'bookshop' } });
+
+  expect(type("kubectl get pods -l 'tier!=backend'")).toEqual(usedIn('default'));
+  expect(type("k get po -l 'tier!=backend' -o name | sort")).toEqual(usedIn('default'));
+  expect(type("kubectl get pods -n bookshp -l 'tier!=backend'")).toEqual(usedIn('bookshp'));
+  expect(type('kubectl get nodes')).toEqual({ kind: 'incomplete' });
+  type('kubectl config set-context --current --namespace=bookshop');
+  expect(type('kubectl get pods -l tier=none')).toEqual({ kind: 'incomplete' });
+});
+
 it('tells partial progress from a mistake, and names what is broken', () => {
   const store = createStore();
   const runner = new TutorialRunner(store);

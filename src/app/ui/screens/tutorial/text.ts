@@ -64,6 +64,8 @@ function describeProblem(translations: Translations, shown: ShownStep): string {
   if (status.kind === 'broken') return shown.failure ? translations.format(`${advice}.failed`) : '';
   if (status.kind !== 'incomplete' && status.kind !== 'waiting') return '';
   if (status.kind === 'incomplete' && status.hasFailed) return translations.format(`${advice}.failed`);
+  if (status.kind === 'incomplete' && status.namespace)
+    return translations.format('tutorial.wrongNamespace', { ...status.namespace });
   if (!unmet) return translations.format(`${advice}.unexpectedOutput`);
 
   const name = unmet.expectation;
