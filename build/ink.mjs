@@ -61,18 +61,6 @@ async function withoutDevtools(path) {
 }
 
 /**
- * Truncates the end of a text as the app does. Ink's own result is one column too wide if it cuts a wide character.
- * @param {string} path
- * @param {string} widthModule
- */
-async function withExactTruncation(path, widthModule) {
-  const text = await readFile(path, 'utf8');
-  const call = "position === 'end' ? truncateToWidth(line, maxWidth) : $&";
-  const patched = replaced(text, path, /cliTruncate\(line, maxWidth, \{ position \}\)/, call);
-  return `import { truncateToWidth } from ${JSON.stringify(widthModule)};\n${patched}`;
-}
-
-/**
  * @param {string} name
  * @param {string} file
  */
@@ -90,7 +78,6 @@ const drawingPatches = (root, widthModule = join(root, 'src/app/ui/text/width.ts
     /ink\/build\/sanitize-ansi\.js$/,
     exportAsDefault('printableWithStyles', join(root, 'src/lib/formats/printable.ts')),
   ],
-  [/ink\/build\/wrap-text\.js$/, (path) => withExactTruncation(path, widthModule)],
   // The emoji tables of string-width cost more than all of the app's rendering.
   [/string-width\/index\.js$/, exportAsDefault('widthOf', widthModule)],
 ];
