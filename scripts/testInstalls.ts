@@ -119,7 +119,7 @@ function tryClone(folder: string, env: Environment): void {
   type('npm run check', { cwd: folder, env, shows: /No fixes applied/ });
 }
 
-const installSections = { 'README.md': 'Run, test and install', 'docs/guide.md': 'Other ways to install' };
+const installSections = { 'README.md': 'Run, test and install', 'docs/install.md': 'Other ways to install' };
 
 /** The install commands of the README and the guide, without their comments. */
 function readInstallCommands(folder: string): string[] {
