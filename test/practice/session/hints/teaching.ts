@@ -47,9 +47,12 @@ function expectMistakeToBeTaught({ name, diagnosis, task }: DiagnosedScript, hin
     expect([...gap.rule, ...gap.details], `${name} keeps the fault secret`).not.toContain(lab.hints.at(-1));
   if (kind !== 'mistake') return;
 
+  expect(first?.passage, `${name} names a passage`).toBeDefined();
+  // Without a rule, a first hint could only repeat the place that the check has named.
+  if (gap.rule.length === 0) return;
+
   expect(first?.text, `${name} begins with a hint`).toMatch(/\w/);
   expect(first?.repair, `${name} does not begin with its repair`).toBeUndefined();
-  expect(first?.passage, `${name} names a passage`).toBeDefined();
 }
 
 /** Such as `rule (why, hint 2, taints#overview)`. `why` is that of a failed check, and a `*` marks a part of a text. */
