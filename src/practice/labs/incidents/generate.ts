@@ -8,7 +8,7 @@ import { drawIncident, type IncidentDraw } from './draw.ts';
 import { createHealthChecks } from './health/check.ts';
 import { describeHealthTarget } from './health/target.ts';
 import { formatIncidentId, parseIncidentId } from './id.ts';
-import { faultLayers } from './layers.ts';
+import { guideOf } from './layers.ts';
 import { helpOfObservation } from './observations.ts';
 import { composeIncidentSolution, orderRepairs } from './solution.ts';
 import { extraMinutesOf, failingCommandOf, type SymptomName, symptomNames, symptoms } from './symptoms.ts';
@@ -35,9 +35,9 @@ const helpOfFault = ({ observed, symptom }: Fault, { level }: IncidentOptions): 
   (level === 1 ? helpOfObservation(observed.as) : undefined) ?? symptoms[symptom].help;
 
 function planFault(fault: Fault, options: IncidentOptions): PlannedFault {
-  const { id, layer, title, inject, evidence, repair, also, wrong, temporary, explanation, passage } = fault;
+  const { id, title, inject, evidence, repair, also, wrong, temporary, explanation, passage } = fault;
   const symptom = failingCommandOf(fault.symptom);
-  const { advice, overview } = faultLayers[layer];
+  const { advice, overview } = guideOf(fault);
   const [purpose, command] = evidence.isError ? ['prints the error', evidence.run] : ['shows the symptom', symptom];
   const hints = [
     `${advice} Start with:\n\n${codeBlock(overview)}`,

@@ -8,7 +8,7 @@ interface LayerGuide {
 }
 
 /** In the order of diagnosis: each layer depends on those before it. */
-export const faultLayers = {
+const faultLayers = {
   'control-plane': {
     advice:
       'Look at the control plane. Its components are static Pods, so `crictl` and the kubelet journal on `controlplane` show their state even when `kubectl` does not work.',
@@ -67,6 +67,23 @@ export const faultLayers = {
 } as const satisfies Record<string, LayerGuide>;
 
 export type FaultLayer = keyof typeof faultLayers;
+
+/** The faults of the control plane with these symptoms are in API objects, of which `crictl` shows nothing. */
+const apiGuides: Readonly<Record<string, LayerGuide>> = {
+  metrics: {
+    advice:
+      'Look at the metrics API. An APIService forwards its requests to a Service, and that to the Pods of metrics-server.',
+    overview: 'kubectl get apiservice v1beta1.metrics.k8s.io',
+  },
+  logs: {
+    advice:
+      'Look at how the API server reaches the kubelets. It requests the logs with an identity of its own, which needs a permission.',
+    overview: 'kubectl get clusterrolebindings -o wide',
+  },
+};
+
+export const guideOf = ({ layer, symptom }: { layer: FaultLayer; symptom: string }): LayerGuide =>
+  (layer === 'control-plane' ? apiGuides[symptom] : undefined) ?? faultLayers[layer];
 
 export const faultLayerNames = Object.keys(faultLayers) as FaultLayer[];
 

@@ -1,5 +1,5 @@
 // Composes the solution of an incident: for each fault its symptom, investigation and repair, and then a verification.
-import { faultLayers } from './layers.ts';
+import { guideOf } from './layers.ts';
 import type { ObservationName } from './observations.ts';
 import type { SymptomName } from './symptoms.ts';
 import type { Fault } from './types.ts';
@@ -247,7 +247,7 @@ function investigate(fault: Fault, index: number, faults: readonly Fault[]): str
   const confirmation = lines(
     index > 0 ? '# Confirm what still fails' : '# Confirm the symptom',
     ...(isMasked
-      ? [`# An error can hide others, so check the layers from the lowest up. ${faultLayers[fault.layer].advice}`]
+      ? [`# An error can hide others, so check the layers from the lowest up. ${guideOf(fault).advice}`]
       : []),
     faults.length > 1 ? locate : confirm,
   );
