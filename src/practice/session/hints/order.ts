@@ -15,9 +15,10 @@ const prependText = (text: string | undefined, hint: Hint): Hint => ({
 });
 
 /** A step is left out if it has nothing new to say. */
-function listSteps({ key, way, differs, cause, repair = [], isSlip }: HintSteps, isDifferenceShown: boolean): Hint[] {
+function listSteps(steps: HintSteps, isDifferenceShown: boolean): Hint[] {
+  const { key, way, differs, cause, repair = [], rule = '', passage, isSlip } = steps;
   const news = isDifferenceShown ? undefined : differs;
-  const third: Hint[] = repair.length > 0 ? [{ topic: 'repair', text: '', repair, ids: [`${key} repair`] }] : [];
+  const third: Hint[] = repair.length > 0 ? [{ topic: 'repair', text: rule, repair, ids: [`${key} repair`] }] : [];
   if (isSlip && third[0]) return [prependText(news, third[0])];
 
   const isOnlyStep = way.length + third.length === 0;
@@ -26,7 +27,7 @@ function listSteps({ key, way, differs, cause, repair = [], isSlip }: HintSteps,
   const second = text ? [{ ...difference, text }] : [];
   const first = fitHints(way, maxHints - second.length - third.length);
 
-  return [...first, ...second, ...third];
+  return [...first, ...second, ...third].map((hint, i) => (i === 0 && passage ? { ...hint, passage } : hint));
 }
 
 /** The result of a test or an exam has shown what differs, so the lab that continues it must not say less. */

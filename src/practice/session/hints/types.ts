@@ -54,6 +54,10 @@ export interface HintSteps {
   cause?: Hint | undefined;
   /** Tested on a copy, or the way back. */
   repair?: readonly RepairStep[];
+  /** Precedes the repair in its hint, if no other hint has a rule. */
+  rule?: string | undefined;
+  /** The passage of the first hint, if there is no `way` to have it. */
+  passage?: DocsPassage | undefined;
   solution?: SolutionOffer | undefined;
   /** Set if the hints before the repair name the task's hidden fault. By default, its passages are those of the item. */
   fault?: Pick<PlannedFault, 'passage' | 'symptomPassage'> | undefined;

@@ -3,7 +3,7 @@ import { subtract } from '../../../diagnosis/compare/values.ts';
 import { hidesFault } from '../../../diagnosis/hidden.ts';
 import { formatPhrase } from '../../../diagnosis/phrases.ts';
 import type { Diagnosis, KnowledgeGap } from '../../../diagnosis/types.ts';
-import type { Lab } from '../../../labs/index.ts';
+import { isCrossed, type Lab } from '../../../labs/index.ts';
 import { findChainHints } from '../chain.ts';
 import { describeDifference, describePlace, escapeText, identifyText, joinParagraphs } from '../text.ts';
 import type { Hint, HintContext, HintSteps } from '../types.ts';
@@ -29,14 +29,19 @@ export const needsChain = ({ kind, isTraced, repair }: Diagnosis): boolean =>
 const hasNews = ({ kind, command, what }: Diagnosis): boolean =>
   kind !== 'unfinished' || command !== undefined || what.some(({ role }) => role === 'failure');
 
-/** If the task has no words for the rule, the `place` and the passage show the way. */
-function describeRule({ opened, words }: HintContext, { key, what }: Diagnosis, gap: KnowledgeGap, place: Hint): Hint {
+/** If the task has no words for the rule, the `place` and the passage show the way, unless the user knows the place. */
+function describeRule(
+  { opened, words }: HintContext,
+  { key, what }: Diagnosis,
+  gap: KnowledgeGap,
+  place: Hint | undefined,
+): Hint[] {
   const { rule, lesson, passage } = gap;
   const isShown = opened.diagnosisShown === key && what.some((each) => each.key === lesson?.key);
   const text = joinParagraphs([lesson && !isShown && escapeText(formatPhrase(lesson, words)), ...rule]);
-  if (!text) return { ...place, passage, ids: [`${key} rule`] };
+  if (!text) return place ? [{ ...place, passage, ids: [`${key} rule`] }] : [];
 
-  return { topic: 'rule', text, passage, ids: [lesson ? `${key} rule` : identifyText(text)] };
+  return [{ topic: 'rule', text, passage, ids: [lesson ? `${key} rule` : identifyText(text)] }];
 }
 
 /** A check that has shown the mistake has named its place too. A command that has failed has left nothing to look at. */
@@ -50,12 +55,24 @@ function listWay(context: HintContext, diagnosis: Diagnosis, own: Hint[], ofChai
   const isToBeFound = hasPlaceToFind(context, diagnosis);
   const place =
     ofChain ?? describePlace(isToBeFound ? diagnosis : { ...diagnosis, evidence: undefined }, context.words);
-  if (diagnosis.gap) return [describeRule(context, diagnosis, diagnosis.gap, place)];
+  const isPlaceNews = ofChain !== undefined || context.opened.diagnosisShown !== diagnosis.key;
+  if (diagnosis.gap) return describeRule(context, diagnosis, diagnosis.gap, isPlaceNews ? place : undefined);
   // Together, the task's hints would also solve the items that the user has not started.
   const ofCommand = own.filter(({ checks }) => checks?.includes(diagnosis.slip?.check ?? ''));
   if (own.length > 0) return diagnosis.needsWay ? [...ofCommand, ...own].slice(0, 1) : own;
 
   return ofChain || isToBeFound || diagnosis.needsWay ? [place] : [];
+}
+
+/** Returns the reason of the check that the repair is for, unless the diagnosis has a rule, or only a place is wrong. */
+function findCheckRule({ lab, results }: HintContext, { what, concept, slip, gap }: Diagnosis): string | undefined {
+  const hasRule = concept !== undefined || what.some(({ key }) => key.startsWith('lesson.'));
+  // The reason of a check can lead to a hidden fault. Those of an incident are the same for all faults.
+  if (hasRule || (slip && slip.kind !== 'value') || (hidesFault(lab) && !lab.incident)) return undefined;
+
+  const id = slip?.check ?? gap?.check;
+  const [check, other] = results.filter((result) => (id === undefined ? isCrossed(result) : result.id === id));
+  return other ? undefined : check?.why;
 }
 
 export function followOwnWork(context: HintContext, diagnosis: Diagnosis): HintSteps {
@@ -82,6 +99,8 @@ export function followOwnWork(context: HintContext, diagnosis: Diagnosis): HintS
       hasNews(diagnosis) || own.length === 0 || gap ? describeDifference({ ...diagnosis, what }, words) : undefined,
     cause: text ? { text, ...(gap && !chain && { ids }) } : undefined,
     repair,
+    rule: way.length === 0 && !text ? findCheckRule(context, diagnosis) : undefined,
+    passage: way.length === 0 ? gap?.passage : undefined,
     // The chain of a traced value ends at the user's own change, and not at the task's fault.
     fault: hidesFault(lab) && !diagnosis.isTraced && (text || own.length > 0) ? {} : undefined,
     isSlip: slip !== undefined && own.length === 0 && !needsWay,
