@@ -373,7 +373,7 @@ slips:
     namespace: '{subject} was in namespace {found}, but it belongs in {expected}.'
     notFound: The command looked in namespace {found}, and not in {wanted}.
     noNamespace: The command had no `-n {wanted}`.
-    instead: Your change went to {found} instead of {expected}.
+    instead: Your change went to {found}, and not to {expected}.
     otherTask: Your change to {target} went to {host}, which belongs to task {task}.
     used: You used {found} instead of {expected}.
     field: '{subject} had {found} in {field}, but the task asked for {expected}.'

@@ -329,7 +329,7 @@ slips:
     namespace: '{subject}의 네임스페이스는 {expected}이어야 하지만 {found}였습니다.'
     notFound: '{wanted} 대신 {found} 네임스페이스를 조회했습니다.'
     noNamespace: '명령에 `-n {wanted}` 플래그가 없었습니다.'
-    instead: '변경 사항이 {expected} 대신 {found}에 적용되었습니다.'
+    instead: '변경 사항이 {expected}이(가) 아닌 {found}에 적용되었습니다.'
     otherTask: '{target} 변경을 {task}번 문제의 호스트인 {host}에서 했습니다.'
     used: '{expected} 대신 {found} 값을 사용했습니다.'
     field: '{subject}의 {field} 값: {found} (문제가 요구한 값: {expected})'

@@ -1,6 +1,8 @@
 # The diagnosis of a failed task: where the mistake is, what differs, which command caused it, and the repair.
 label:
   mistake: 'Mistake:'
+  # For a mistake in work that is not submitted, which may be a step of the user's method.
+  reason: 'Why it fails:'
   irreversible: 'Mistake:'
   probable: 'Observed:'
   unfinished: 'Not done yet:'
@@ -121,10 +123,11 @@ origin:
   result: This comes from {step}.
   created: You created it {action}.
   deleted: You deleted it {action}.
-  createdInstead: You created {actual} instead, {action}.
-  setInstead: You set {actual} instead, {action}.
-  drainedInstead: You drained {name} instead, {action}.
-  cordonedInstead: You cordoned {name} instead, {action}.
+  # These four state what the user did, and not what it was meant for. Saved diagnoses have their keys.
+  createdInstead: You created {actual} {action}.
+  setInstead: You set {actual} {action}.
+  drainedInstead: You drained {name} {action}.
+  cordonedInstead: You cordoned {name} {action}.
   reconfigured: You changed {subject} {action}.
   enabled: You enabled it {action}.
   error: '{step} failed: {error}'
@@ -144,6 +147,7 @@ lesson:
   quotedTag: '`newTag` must be a string, and YAML reads a tag such as 1.27 as a number unless it is in quotes.'
   peers: Selectors in one entry must all match (AND). Each dash starts another entry, and any one entry is enough (OR).
   dash: In YAML, each dash starts a new entry of the list.
+  commandWords: Each word of `command` and `args` is its own list item, and the first is the program. Only a shell splits a line, as in `[sh, -c, "LINE"]`.
   policyTypes: A policy restricts only the directions in `policyTypes`, and allows nothing in a listed direction that has no rules.
   peerNamespace: Without a `namespaceSelector`, a `podSelector` matches only Pods in the policy's own namespace.
   newline: '`echo` adds a newline, which becomes part of the value. Use `echo -n`, or `--from-literal`.'
@@ -187,13 +191,11 @@ repair:
 check:
   cause: '{step} failed. {cause}'
   others:
-    one: There is another mistake, which the next check names once you have corrected this one.
-    other: There are {count} more mistakes. Correct this one, and check again to see the next.
+    one: There is another cause, which the next check names once you have corrected this one.
+    other: There are {count} more causes. Correct this one, and check again to see the next.
   unexplained:
     one: There is more to do. After you correct this, one check still fails.
     other: There is more to do. After you correct this, {count} checks still fail.
-  stopped: The search for a mistake in your changes stopped early.
-  stoppedForHint: The search for a mistake in your changes stopped early. `cka-lab hint` searches further.
   stoppedAfterOne: The search stopped early, so it may have missed something else.
 hint:
   where: where to look

@@ -1,6 +1,7 @@
 # The diagnosis of a failed task: where the mistake is, what differs, which command caused it, and the repair.
 label:
   mistake: '실수:'
+  reason: '실패 이유:'
   irreversible: '실수:'
   probable: '관찰된 내용:'
   unfinished: '남은 작업:'
@@ -119,10 +120,10 @@ origin:
   result: '{step}의 결과입니다.'
   created: '{action} 생성했습니다.'
   deleted: '{action} 삭제했습니다.'
-  createdInstead: 대신 {action} {actual}을(를) 생성했습니다.
-  setInstead: 대신 {action} {actual} 값을 설정했습니다.
-  drainedInstead: '{action} {name} 노드를 대신 drain했습니다.'
-  cordonedInstead: '{action} {name} 노드를 대신 cordon했습니다.'
+  createdInstead: '{action} {actual}을(를) 생성했습니다.'
+  setInstead: '{action} {actual} 값을 설정했습니다.'
+  drainedInstead: '{action} {name} 노드를 drain했습니다.'
+  cordonedInstead: '{action} {name} 노드를 cordon했습니다.'
   reconfigured: '{action} {subject}을(를) 변경했습니다.'
   enabled: '{action} 활성화(enable)했습니다.'
   error: '{step}이 실패했습니다: {error}'
@@ -141,6 +142,7 @@ lesson:
   quotedTag: '`newTag`는 문자열이어야 하며, YAML은 1.27 같은 태그를 따옴표가 없으면 숫자로 읽습니다.'
   peers: 한 항목 안의 셀렉터는 모두 일치해야 합니다(AND). 대시마다 새 항목이 시작되며, 항목은 하나만 일치해도 됩니다(OR).
   dash: YAML에서는 대시마다 목록의 새 항목이 시작됩니다.
+  commandWords: '`command`와 `args`에서는 단어마다 별도의 목록 항목이 되며, 첫 항목이 프로그램입니다. 한 줄을 단어로 나누는 것은 `[sh, -c, "LINE"]`처럼 셸뿐입니다.'
   policyTypes: 정책은 `policyTypes`에 있는 방향만 제한하며, 규칙 없이 나열된 방향에서는 아무것도 허용하지 않습니다.
   peerNamespace: '`namespaceSelector`가 없으면 `podSelector`는 정책과 같은 네임스페이스의 파드만 선택합니다.'
   newline: '`echo`가 붙이는 줄 바꿈도 값에 포함됩니다. `echo -n`이나 `--from-literal`을 사용하세요.'
@@ -180,10 +182,8 @@ repair:
   remaining: 이렇게 한 뒤에도 검사 {count}개는 실패합니다.
 check:
   cause: '{step}이 실패했습니다. {cause}'
-  others: 다른 실수가 {count}개 더 있습니다. 채점할 때마다 하나씩 알려 줍니다.
+  others: 다른 원인이 {count}개 더 있습니다. 채점할 때마다 하나씩 알려 줍니다.
   unexplained: 이것만 고쳐서는 부족합니다. 고친 뒤에도 검사 {count}개는 실패합니다.
-  stopped: 변경 사항에서 실수를 찾는 작업이 도중에 멈췄습니다.
-  stoppedForHint: 변경 사항에서 실수를 찾는 작업이 도중에 멈췄습니다. `cka-lab hint`는 더 오래 찾습니다.
   stoppedAfterOne: 찾는 작업이 도중에 멈췄으므로 놓친 부분이 있을 수 있습니다.
 hint:
   where: 살펴볼 곳

@@ -161,6 +161,8 @@ export interface CheckDiagnosis {
   diagnosis?: Diagnosis | undefined;
   /** The search ran out of work, so there may be a mistake that it has not found. */
   hasStoppedEarly?: true;
+  /** Names the first open item, if the search has stopped without a diagnosis. */
+  next?: Phrase;
 }
 
 export interface DiagnosedScore extends LabScore, CheckDiagnosis {}

@@ -101,6 +101,9 @@ export type AttemptEventBody =
 
 export type AttemptEvent = AttemptEventBody & { at: Instant };
 
+export const isChangeOrSubmission = (event: AttemptEvent): boolean =>
+  event.type === 'change' || (event.type === 'check' && event.score?.mode === 'test');
+
 export interface AttemptRecord {
   header: AttemptHeader;
   setup: AttemptSetup;

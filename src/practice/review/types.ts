@@ -85,6 +85,8 @@ export interface LabAlternatives {
 
 export interface AttemptReview extends AttemptHeader, LabAlternatives {
   inProgress: boolean;
+  /** Its last state is that of an exam task, or of a test that was graded. */
+  isSubmitted?: boolean;
   /** False if there are no commands, or if another release recorded them. */
   canRetry: boolean;
   points: number | null;

@@ -25,6 +25,6 @@ it.runIf(process.platform !== 'win32').each([
   type(`cka-lab start ${id}`);
   type('cka-lab shell --native', `${lines.join('\n')}\n`);
 
-  const [mistake] = /^Mistake: .*?\n\n/ms.exec(type('cka-lab check')) ?? [];
+  const [mistake] = /^Why it fails: .*?\n\n/ms.exec(type('cka-lab check')) ?? [];
   expect(`${mistake}${type('cka-lab hint')}`.replace(/\d:\d\d\b/g, '0:00')).toMatchSnapshot();
 });

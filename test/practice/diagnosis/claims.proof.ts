@@ -14,7 +14,7 @@ const openTask = (id: string): ScriptedTask => new ScriptedTask(fillFirstValues(
 
 const withoutTimes = (text: string): string => text.replace(/\d:\d\d/g, '0:00');
 
-it('blames the copy that was meant for the kubelet, and teaches where the kubelet looks', () => {
+it('pairs no copy with a missing manifest, but teaches where the kubelet looks', () => {
   const { diagnosis, text } = openTask('gen-cluster-2-755408').diagnoseScript(
     [
       'kubectl run frontend --image=nginx:1.29 --env MODE=edge --dry-run=client -o yaml > f.yaml',

@@ -34,7 +34,7 @@ export const isBriefOutput = ({ verbose }: CheckOptions): boolean => !verbose &&
 function explainScore({ reviews }: Session, score: LabScore): ExplainedScore {
   // The output of a pipeline would be mixed with the temporary line.
   const show = isStdoutTerminal() ? showStatus : () => {};
-  show(score.passed ? 'Looking for side effects...' : 'Looking for the mistake...');
+  show(score.passed ? 'Looking for side effects...' : 'Looking for the cause...');
   try {
     return { ...reviews.addDiagnosis(score), sideEffects: reviews.findSideEffects(score) };
   } finally {
@@ -49,6 +49,7 @@ export function printScore(
   options: CheckOptions,
   open = session.opened(),
   describe = describeCheckResult,
+  isSubmitted = false,
 ): void {
   const style = detectOutputStyle();
   const { json } = options;
@@ -62,7 +63,10 @@ export function printScore(
     return;
   }
   const note = describe(session, open, isSolvingScore(score));
-  const paragraphs = [formatRemarks(score, style, isBrief), note && `${formatUserMessage(note, style.width)}\n`];
+  const paragraphs = [
+    formatRemarks(score, style, isBrief, isSubmitted),
+    note && `${formatUserMessage(note, style.width)}\n`,
+  ];
   writeOut(paragraphs.filter(Boolean).join('\n'));
   if (!isBrief && !score.passed && !score.concealed) writeOut(formatRelatedPages(session.pages.for(open.lab), style));
 }

@@ -83,6 +83,6 @@ export const submit: AddCommand = (program) => {
         );
       }
       const { open, ...score } = session.submit();
-      printScore(session, score, options, open, describeTestResult);
+      printScore(session, score, options, open, describeTestResult, true);
     });
 };

@@ -169,7 +169,11 @@ function formatDiagnosisMarkdown({ diagnosis }: TaskReport, translations: Transl
   if (!diagnosis) return [];
   const text = formatDiagnosis(diagnosis, translations).join(' ');
   const repair = formatRepairMarkdown(diagnosis.repair, translations);
-  return [`**${labelDiagnosis(diagnosis, translations)}** ${escapeTags(text)}`, '', ...(repair ? [repair, ''] : [])];
+  return [
+    `**${labelDiagnosis(diagnosis, translations, true)}** ${escapeTags(text)}`,
+    '',
+    ...(repair ? [repair, ''] : []),
+  ];
 }
 
 function formatPassagesMarkdown({ passages, results }: TaskReport, translations: Translations): string[] {

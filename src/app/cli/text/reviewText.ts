@@ -75,6 +75,7 @@ export const reviewJson = ({
   retryOf,
   diagnosis,
   items: _,
+  isSubmitted: _isSubmitted,
   ...rest
 }: AttemptReview): string =>
   toPrintableJson({

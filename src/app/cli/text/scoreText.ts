@@ -42,12 +42,21 @@ export function formatLabScore(
 }
 
 /** The diagnosis or the side effects, which follow the score after an empty line. */
-export function formatRemarks(score: ExplainedScore, output: OutputStyle, isBrief = false): string {
+export function formatRemarks(
+  score: ExplainedScore,
+  output: OutputStyle,
+  isBrief = false,
+  isSubmitted = false,
+): string {
   const style = inEnglish(output);
   // The complete form has each cause under its check.
   const unexplained = isBrief && !score.diagnosis ? score.results.filter(isCrossed) : [];
   const cause = renderKnownCause(listShownResults({ ...score, results: unexplained }, style.translations), style);
 
-  const lines = [...cause, ...renderCheckDiagnosis(score, style), ...renderSideEffects(score.sideEffects, style)];
+  const lines = [
+    ...cause,
+    ...renderCheckDiagnosis(score, style, isSubmitted),
+    ...renderSideEffects(score.sideEffects, style),
+  ];
   return lines.length > 0 ? joinLines(['', ...lines]) : '';
 }

@@ -13,36 +13,41 @@ import { wrapSpans } from './wrap.ts';
 export const describeDiagnosis = ({ what }: Diagnosis, translations: Translations): string =>
   formatPhrases(what, translations);
 
-export const labelDiagnosis = ({ kind, isHidden }: Diagnosis, translations: Translations): string =>
-  translations.format(`diagnosis.label.${isHidden && kind === 'unfinished' ? 'hidden' : kind}`);
+/** Until the user submits the work, a state that fails may be a step of a valid method. */
+export function labelDiagnosis(
+  { kind, isHidden }: Diagnosis,
+  translations: Translations,
+  isSubmitted: boolean,
+): string {
+  if (kind === 'mistake' && !isSubmitted) return translations.format('diagnosis.label.reason');
+  return translations.format(`diagnosis.label.${isHidden && kind === 'unfinished' ? 'hidden' : kind}`);
+}
 
 export const renderText = (text: string, { width, theme }: TextStyle, label = ''): string[] =>
   wrapSpans([...(label ? [{ text: `${label} `, style: theme.strong }] : []), ...splitInlineCode(text, theme)], width);
 
-export const renderDiagnosis = (diagnosis: Diagnosis | undefined, style: TextStyle): string[] =>
+export const renderDiagnosis = (diagnosis: Diagnosis | undefined, style: TextStyle, isSubmitted = false): string[] =>
   diagnosis
     ? formatDiagnosis(diagnosis, style.translations).flatMap((text, i) =>
-        renderText(text, style, i === 0 ? labelDiagnosis(diagnosis, style.translations) : ''),
+        renderText(text, style, i === 0 ? labelDiagnosis(diagnosis, style.translations, isSubmitted) : ''),
       )
     : [];
 
-/** What a check adds to the first mistake. In the app, a hint searches no further than a check. */
+/** What a check adds to the first mistake. */
 export function listCheckNotes(
-  { diagnosis, hasStoppedEarly }: CheckDiagnosis,
+  { diagnosis, hasStoppedEarly, next }: CheckDiagnosis,
   translations: Translations,
-  canSearchFurther = false,
 ): string[] {
   const { others = 0, unexplained = 0 } = diagnosis ?? {};
   if (others > 0) return [translations.format('diagnosis.check.others', { count: others })];
   if (unexplained > 0) return [translations.format('diagnosis.check.unexplained', { count: unexplained })];
-  if (!hasStoppedEarly) return [];
-  if (diagnosis) return [translations.format('diagnosis.check.stoppedAfterOne')];
-  return [translations.format(canSearchFurther ? 'diagnosis.check.stoppedForHint' : 'diagnosis.check.stopped')];
+  if (diagnosis && hasStoppedEarly) return [translations.format('diagnosis.check.stoppedAfterOne')];
+  return next ? [formatPhrase(next, translations)] : [];
 }
 
-export const renderCheckDiagnosis = (found: CheckDiagnosis, style: TextStyle): string[] => [
-  ...renderDiagnosis(found.diagnosis, style),
-  ...listCheckNotes(found, style.translations, true).flatMap((note) => renderText(note, style)),
+export const renderCheckDiagnosis = (found: CheckDiagnosis, style: TextStyle, isSubmitted: boolean): string[] => [
+  ...renderDiagnosis(found.diagnosis, style, isSubmitted),
+  ...listCheckNotes(found, style.translations).flatMap((note) => renderText(note, style)),
 ];
 
 export const renderRepairStep = ({ text, command, edit = [] }: RepairStep, style: TextStyle): string[] => [

@@ -195,7 +195,7 @@ export function renderTaskChecks(
     ...renderFailure(result, style),
     ...renderPassageRows(task, [result], style),
   ]);
-  const blocks = [renderDiagnosis(task.diagnosis, style), ...(items ? [items] : [...failures, others])];
+  const blocks = [renderDiagnosis(task.diagnosis, style, true), ...(items ? [items] : [...failures, others])];
   return blocks.filter(({ length }) => length > 0).flatMap((block, i) => (i > 0 ? ['', ...block] : block));
 }
 

@@ -339,7 +339,7 @@ export function renderSummary(review: AttemptReview, style: TextStyle): string[]
   };
   const isRepeated = review.faults.some(({ chain }) => deepEqual(chain?.cause?.where, review.chain?.cause?.where));
   const diagnosis = [
-    ...renderDiagnosis(review.diagnosis, style),
+    ...renderDiagnosis(review.diagnosis, style, review.isSubmitted),
     ...renderChain(isRepeated ? null : review.chain, style),
     ...renderRepair(review.diagnosis, style),
   ];

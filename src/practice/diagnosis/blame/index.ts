@@ -144,7 +144,7 @@ function traceMisplaced(
       ? isMissing(edit) || isExtra(own)
       : isMissing(edit) && isExtra(own);
   const matches = differences.filter(
-    (own) => (isPending(edit) || isMoved(own)) && isMisplaced(edit, own) && !isPending(own),
+    (own) => (isPending(edit) || isMoved(own)) && isMisplaced(task, edit, own) && !isPending(own),
   );
 
   // A draft in a home directory is harmless, if the user has also put the file where a program may read it.

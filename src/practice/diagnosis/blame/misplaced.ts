@@ -12,7 +12,8 @@ import {
 } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { measureSimilarity, valueAt } from '../compare/values.ts';
-import { baseNameOf, parseDocuments } from '../files.ts';
+import { baseNameOf, isAnswerFile, parseDocuments } from '../files.ts';
+import type { DiagnosedTask } from '../types.ts';
 import { splitWords } from '../words.ts';
 
 /** Returns the kind and the name of the object in a manifest. Any other file is identified by its text. */
@@ -22,9 +23,12 @@ function identifyContent(text = ''): string {
   return name === undefined ? text : `${valueAt(document, ['kind'])}/${name}`;
 }
 
-function isSameCreation(needed: Difference, own: Difference): boolean {
+function isSameCreation(task: DiagnosedTask, needed: Difference, own: Difference): boolean {
   if (needed.type === 'file' && own.type === 'file') {
     if (needed.reference?.directory !== own.mine?.directory) return false;
+    // Every backup and every staged copy resembles its original, so only an answer is recognized under another path.
+    if (!isAnswerFile(task, needed)) return own.subject === needed.subject;
+
     const content = identifyContent(own.mine?.text);
     const hasSameContent = content !== '' && content === identifyContent(needed.reference?.text);
     return hasSameContent || isSimilarName(baseNameOf(own.subject), baseNameOf(needed.subject));
@@ -49,7 +53,7 @@ function isSameSetting(needed: FieldDifference, own: FieldDifference): boolean {
 }
 
 /** Whether the user's `own` has what `needed` lacks. */
-export function isMisplaced(needed: Difference, own: Difference): boolean {
+export function isMisplaced(task: DiagnosedTask, needed: Difference, own: Difference): boolean {
   if (needed === own || isExtra(needed) || isMissing(own)) return false;
   if (needed.type === 'field') return own.type === 'field' && isSameSetting(needed, own);
   if (needed.type === 'lines') {
@@ -58,5 +62,5 @@ export function isMisplaced(needed: Difference, own: Difference): boolean {
     return isElsewhere && measureSimilarity(splitWords(needed.reference), splitWords(own.mine)) > 0.6;
   }
   const isCreated = ['object', 'release', 'file'].includes(needed.type) && own.type === needed.type;
-  return isCreated && isMissing(needed) && isExtra(own) && isSameCreation(needed, own);
+  return isCreated && isMissing(needed) && isExtra(own) && isSameCreation(task, needed, own);
 }

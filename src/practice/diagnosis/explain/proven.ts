@@ -39,7 +39,7 @@ import { addTypes } from '../search/edits.ts';
 import { addPreparation } from '../search/preparation.ts';
 import { findOwnCredentialLine, narrowAnswer } from '../text/answers.ts';
 import { findConcept } from '../text/concepts.ts';
-import { findLesson } from '../text/lessons.ts';
+import { findLesson, findStaticPodLesson } from '../text/lessons.ts';
 import { describeMergedRule } from '../text/mergedRules.ts';
 import { describeOrigin } from '../text/origins.ts';
 import { findEvidence } from '../text/patterns.ts';
@@ -399,7 +399,9 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
   const concept = verifier.budget.isSpent
     ? undefined
     : findConcept(context, first.necessary.edit, origin, repair.proof.edits);
-  const lesson = isOwnPlace(edit, origin) ? findLesson(edit, origin) : undefined;
+  const lesson = isOwnPlace(edit, origin)
+    ? findLesson(edit, origin)
+    : findStaticPodLesson(edit, context.comparison.differences);
   const others = isWrong ? listOtherMistakes(verifier, repair, traced) : [];
   const isEvident = origin.kind === 'wrote' || origin.kind === 'misplaced';
   return {

@@ -57,7 +57,7 @@ function listMoves({ task, work, comparison }: BlameContext, results: readonly C
   return differences.flatMap((edit) => {
     const actual = written.find(
       (own) =>
-        (isMisplaced(edit, own) || (isPending(edit) && isOnOtherHost(edit, own))) &&
+        (isMisplaced(task, edit, own) || (isPending(edit) && isOnOtherHost(edit, own))) &&
         classifyPlace(edit, own) !== undefined &&
         statesPlace(view, edit, own),
     );

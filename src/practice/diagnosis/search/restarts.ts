@@ -57,11 +57,16 @@ export const listImpliedRestarts = (edit: Difference): Restart[] =>
     ? [restartPods(edit.subject)]
     : [];
 
+/** No unit reads a file in a user's directory, or one with an extension such as `.bak`. */
+const mayConfigureUnit = (path: string): boolean =>
+  !/^\/(home|root|(var\/)?tmp)\//.test(path) &&
+  /\/[\w-]+$|\.(conf|crt|d|env|json|key|pem|service|socket|toml|ya?ml)$/.test(path);
+
 /** Returns a restart of each unit or workload that reads this file, ConfigMap or Secret. */
 export function listReaders(state: ClusterState, { host, subject }: Place): Restart[] {
   if (host !== undefined)
     return Object.keys(findHost(state, host)?.units ?? {})
-      .filter((unit) => subject.includes(`/${unit}`))
+      .filter((unit) => subject.includes(`/${unit}`) && mayConfigureUnit(subject))
       .map((unit) => ({ type: 'restart', method: 'unit', host, subject: unit }));
   const { kind, name, namespace } = parseObjectId(subject);
   if (kind !== 'ConfigMap' && kind !== 'Secret') return [];

@@ -3,7 +3,7 @@ import type { Origin } from '../blame/index.ts';
 import { type Difference, isExtra, isMissing, isRestart, pathOf } from '../compare/difference.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { subtract } from '../compare/values.ts';
-import { isEnablement } from '../files.ts';
+import { hasKind, isEnablement } from '../files.ts';
 import { phrase } from '../phrases.ts';
 import type { Phrase } from '../types.ts';
 import { findReleaseChange, formatValue } from './states.ts';
@@ -26,6 +26,13 @@ const isMerged = ({ edit }: TrapFacts): boolean =>
   Array.isArray(edit.mine) &&
   Array.isArray(edit.reference) &&
   edit.mine.length > edit.reference.length;
+
+/** Whether the first item has several words. In `args`, it may be the script of a shell that `command` starts. */
+function joinsWords({ edit }: TrapFacts): boolean {
+  if (edit.type !== 'field' || Number(edit.path.at(-1)) > 0) return false;
+  const [own, wanted] = [edit.mine, edit.reference].map((value) => String([value].flat()[0] ?? '').trim());
+  return own?.includes(' ') === true && (edit.path.includes('command') || /^\S+$/.test(wanted ?? ''));
+}
 
 const hasOtherUnit = ({ mine, reference }: TrapFacts): boolean =>
   Number.parseFloat(mine) === Number.parseFloat(reference);
@@ -67,6 +74,7 @@ const traps: Readonly<Record<string, Trap>> = {
   quotedTag: [/ images\.newTag$/, ({ edit }) => edit.type === 'field' && typeof edit.mine === 'number'],
   peers: [/ NetworkPolicy .*\.(from|to)$/, isMerged],
   dash: [/^field /, (facts) => isMerged(facts) && facts.mine.startsWith('[{')],
+  commandWords: [/\.(command|args)$/, joinsWords],
   policyTypes: [/ NetworkPolicy spec\.policyTypes$/],
   peerNamespace: [/ NetworkPolicy .*\.namespaceSelector$/, isLeftOut],
   newline: [/ Secret data\./, ({ mine, reference }) => mine === JSON.stringify(`${reference}\n`)],
@@ -100,14 +108,6 @@ const traps: Readonly<Record<string, Trap>> = {
     (facts) =>
       !(isRestart(facts.edit) && facts.edit.method === 'rescale') && followsChangeOf(/^(ConfigMap|Secret)\//)(facts),
   ],
-  staticPodPath: [
-    /^file /,
-    ({ edit, origin }) =>
-      origin.kind === 'misplaced' &&
-      origin.actual.host === edit.host &&
-      origin.actual.subject.startsWith('/etc/kubernetes/manifests/') &&
-      !edit.subject.startsWith('/etc/kubernetes/'),
-  ],
   manifestCopy: [/^file \/etc\/kubernetes\/manifests\//, ({ edit }) => isExtra(edit)],
   header: [/^(file|lines) /, hasHeader],
   standardError: [
@@ -116,6 +116,14 @@ const traps: Readonly<Record<string, Trap>> = {
       edit.type === 'file' && edit.mine?.text === '' && hasArgument(origin, 'crictl') && hasArgument(origin, 'logs'),
   ],
 };
+
+/** For a missing static Pod, if the user has added a file to the default directory, which this kubelet does not read. */
+export function findStaticPodLesson(edit: Difference, differences: readonly Difference[]): Phrase | undefined {
+  const isInDefaultDirectory = ({ subject }: Difference): boolean => subject.startsWith('/etc/kubernetes/manifests/');
+  const isMissingPod = edit.type === 'file' && isMissing(edit) && hasKind(edit.reference?.text ?? '', 'Pod');
+  const hasAdded = differences.some((own) => own.host === edit.host && isExtra(own) && isInDefaultDirectory(own));
+  return isMissingPod && hasAdded && !isInDefaultDirectory(edit) ? phrase('lesson.staticPodPath') : undefined;
+}
 
 export function findLesson(edit: Difference, origin: Origin): Phrase | undefined {
   const field = pathOf(edit).filter((key) => typeof key === 'string');

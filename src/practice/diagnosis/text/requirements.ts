@@ -10,7 +10,7 @@ type Requirement = Pick<CheckResult, 'title' | 'items'>;
 /** The messages for a check without a numbered item. */
 const titleKeys = { next: 'next', fails: 'verdict.fails', check: 'observed.check', since: 'observed.since' };
 
-function nameItem({ lab }: DiagnosedTask, { items }: Requirement): Phrase | undefined {
+function nameItem({ lab }: Pick<DiagnosedTask, 'lab'>, { items }: Requirement): Phrase | undefined {
   if (!items || items.length > 1) return undefined;
   const [number] = items;
   if (number === undefined) return phrase('item.constraints');
@@ -20,7 +20,7 @@ function nameItem({ lab }: DiagnosedTask, { items }: Requirement): Phrase | unde
 }
 
 export function citeRequirement(
-  task: DiagnosedTask,
+  task: Pick<DiagnosedTask, 'lab'>,
   sentence: keyof typeof titleKeys,
   requirement: Requirement,
   params: Phrase['params'] = {},

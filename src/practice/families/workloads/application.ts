@@ -16,10 +16,12 @@ export function expectCommand(argv: string, command: string): CheckCondition {
   const program = '((/usr)?/bin/)?';
   const inShell = String.raw`(busybox¦)?(ba|a)?sh¦(-[eu]+¦)?-[eu]*c¦\s*(exec )?${program}${words.join(' +').replace(' +> +', ' *> *')};?\s*`;
   const forms = command.includes('>') ? inShell : `${inShell}|(busybox¦)?${words.join('¦')}`;
+  const line = `${argv}.map(word, word.contains(" ") ? "'" + word.trim() + "'" : word).join(" ")`;
+  const joined = `"a program named '" + ${argv}[0].trim() + "' (each word needs its own list item)"`;
   return {
     that: `${argv}.join("¦").matches(${JSON.stringify(`^${program}(${forms})$`)})`,
     expect: `the command ${command}`,
-    found: `${argv}.map(word, word.contains(" ") ? "'" + word.trim() + "'" : word).join(" ")`,
+    found: `size(${argv}) > 0 && ${argv}[0].trim().contains(" ") ? ${joined} : ${line}`,
   };
 }
 

@@ -3,6 +3,7 @@
 import { playedLabPrefix } from '../../labs/index.ts';
 import type { Opened, RepairedTask } from '../../progress/index.ts';
 import { finalCheckItem, type PlanItem } from '../../progress/study/index.ts';
+import { isChangeOrSubmission } from '../../review/record.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import type { AttemptKind, OpenLab } from './openLab.ts';
 
@@ -58,9 +59,7 @@ export function hasUnsavedWork(store: SessionStore, open: OpenLab, mayHaveStarte
   if (begins === 'atStart') return mayHaveStarted();
 
   // The earlier work has its result, or can be restored from its record. The clock may have been set back since.
-  const last = attempts
-    .readEvents(id)
-    ?.findLast((event) => event.type === 'change' || (event.type === 'check' && event.score?.mode === 'test'));
+  const last = attempts.readEvents(id)?.findLast(isChangeOrSubmission);
   return last?.type === 'change' || attempts.hasChangesAfter({ id, place: open.lab.id }, startedAt);
 }
 

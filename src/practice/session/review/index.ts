@@ -3,6 +3,7 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { type Instant, runCancelable } from '#lib/sim/index.ts';
 import { reduceToFailure, withoutAnswer } from '../../diagnosis/phrases.ts';
+import { citeRequirement } from '../../diagnosis/text/requirements.ts';
 import type {
   CheckDiagnosis,
   DiagnosedScore,
@@ -10,7 +11,7 @@ import type {
   DiagnosisResult,
   StandingChanges,
 } from '../../diagnosis/types.ts';
-import type { CheckResult, Lab, LabScore } from '../../labs/index.ts';
+import { type CheckResult, isCrossed, type Lab, type LabScore, sortFailures } from '../../labs/index.ts';
 import {
   createEmptyProgress,
   type ExamRecord,
@@ -241,7 +242,7 @@ export class AttemptReviews {
     if (!result) return score;
     if (attempt) trackOpenSlips(this.store, 'check')(result);
     this.recordDiagnosisOfCheck(result);
-    return { ...score, ...selectForCheck(result) };
+    return { ...score, ...addNextItem(selectForCheck(result), attempt?.lab, score) };
   }
 
   /** Slow. `score` is that of the open lab's present state. */
@@ -260,7 +261,7 @@ export class AttemptReviews {
     });
     return {
       ...staged,
-      read: () => selectForCheck(staged.read()),
+      read: () => addNextItem(selectForCheck(staged.read()), attempt?.lab, score),
       acceptLate: (_, { diagnosis }) => diagnosis && saveSlips?.(diagnosis),
     };
   }
@@ -355,3 +356,11 @@ const selectForCheck = (result: DiagnosisResult | undefined): CheckDiagnosis => 
   diagnosis: result?.diagnosis && (withoutAnswer(result.diagnosis) ?? reduceToFailure(result.diagnosis)),
   ...(result?.hasStarted && !result.isComplete && { hasStoppedEarly: true }),
 });
+
+/** A search that has stopped without a result names the open item. An incident has only its symptoms. */
+function addNextItem(found: CheckDiagnosis, lab: Lab | undefined, { results, concealed }: LabScore): CheckDiagnosis {
+  if (found.diagnosis || !found.hasStoppedEarly || !lab || lab.incident) return found;
+
+  const [open] = sortFailures(results.filter((result) => isCrossed(result) && !concealed?.[result.id]));
+  return open ? { ...found, next: citeRequirement({ lab }, 'next', open) } : found;
+}

@@ -4,7 +4,7 @@ import { scoreFindings } from '../../labs/grade.ts';
 import type { Lab } from '../../labs/index.ts';
 import { groupByItem } from '../../labs/items/results.ts';
 import { timeFaults } from '../../review/evidence.ts';
-import type { StateGrade } from '../../review/record.ts';
+import { isChangeOrSubmission, type StateGrade } from '../../review/record.ts';
 import { type DecidedSlip, type GradeSeries, listReviewSlips } from '../../review/slips.ts';
 import { type AttemptClock, computeTimeBreakdown, createAttemptClock } from '../../review/time.ts';
 import type { TimelineStep } from '../../review/timeline.ts';
@@ -108,6 +108,7 @@ export function buildReview(
   return {
     ...record.header,
     inProgress: isInProgress,
+    isSubmitted: record.header.exam !== undefined || events.findLast(isChangeOrSubmission)?.type === 'check',
     canRetry: record.isRestorable && steps.length > 0,
     points: grades.at(-1)?.points ?? null,
     startPoints: grades[0]?.points ?? null,

@@ -1,5 +1,5 @@
 // Tests the diagnosis of a recorded attempt, as a check, the hints and the review show it.
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { scoreJson } from '#app/cli/text/json.ts';
 import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { formatReview } from '#app/cli/text/reviewText.ts';
@@ -11,6 +11,7 @@ import type { Diagnosis } from '#practice/diagnosis/types.ts';
 import { commandOnHost } from '#practice/diagnosis/why/context.ts';
 import type { CheckResult, Lab } from '#practice/labs/index.ts';
 import { formatHint } from '#practice/session/hints/text.ts';
+import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
 import { explainForUser } from '#practice/session/why/index.ts';
 import { AttemptFixture } from './fixture.ts';
 import { reviewLabs } from './reviewLab.ts';
@@ -156,7 +157,7 @@ it('shows every requirement and the related pages after the last hint', async ()
   expect([listRows(fixture).length, fixture.session.opened().keepsSecret]).toEqual([3, undefined]);
 });
 
-it('counts a second mistake, and says that a search has stopped early', async () => {
+it('counts a second cause', async () => {
   const fixture = await attempt([
     `kubectl patch configmap prices -n shop -p '{"data":{"apple":"4"}}'`,
     misplace[0] ?? '',
@@ -169,9 +170,27 @@ it('counts a second mistake, and says that a search has stopped early', async ()
   `);
   const { session } = fixture;
   expect(session.reviews.addDiagnosis(session.check()).diagnosis?.others).toBe(1);
-  expect(formatRemarks({ ...session.check(), hasStoppedEarly: true }, style).split('\n')[1]).toBe(
-    'The search for a mistake in your changes stopped early. `cka-lab hint` searches further.',
-  );
+});
+
+it('names the open item if the search of a check stops without a result', async () => {
+  const fixture = await attempt(misplace);
+  const { quick } = maxDiagnosisWork;
+  onTestFinished(() => void Object.assign(maxDiagnosisWork, { quick }));
+  maxDiagnosisWork.quick = 0;
+  await fixture.type('kubectl delete cm offers -n default');
+  expect(readDiagnosis(fixture)).toBe('The next requirement is "The ConfigMap exists".');
+});
+
+it('calls it a mistake only in the review of submitted work', async () => {
+  const fixture = new AttemptFixture([lab]);
+  const readLabel = () => /^(Mistake|Why it fails):/m.exec(formatReview(fixture.review(), style))?.[1];
+  fixture.session.startTest(lab.id);
+  await fixture.type(...misplace);
+  fixture.session.submit();
+  expect(readLabel()).toBe('Mistake');
+
+  await fixture.type('kubectl create cm other -n shop');
+  expect(readLabel()).toBe('Why it fails');
 });
 
 const readHint = (fixture: AttemptFixture): string => {
@@ -418,7 +437,7 @@ it('saves the chain of `why` when an exam task is diagnosed', async () => {
   await fixture.type('kubectl get pods -n shop');
   exam.finish();
   const text = formatReview(fixture.review('1'), style).replace(/cka\d+/g, 'HOST');
-  expect(text.slice(text.indexOf('Mistake:'), text.indexOf('\nChecks'))).toMatchInlineSnapshot(`
+  expect(text.slice(text.indexOf('Why it fails:'), text.indexOf('\nChecks'))).toMatchInlineSnapshot(`
     "Mistake: Pod web has \`nodeSelector: {a: b}\`, which fails the check "It runs". You set it at 0:00,
     with \`kubectl run\`.
     The shortest way to find it:
