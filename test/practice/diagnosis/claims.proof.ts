@@ -24,7 +24,7 @@ it('pairs no copy with a missing manifest, but teaches where the kubelet looks',
   );
 
   expect(withoutTimes(text)).toMatchInlineSnapshot(
-    `"\`/srv/kubelet/static/frontend.yaml\` on node02 does not exist. You created \`/etc/kubernetes/manifests/f.yaml\` on node02 instead, at 0:00, with \`sudo cp f.yaml /etc/kubernetes/manifests/\`. The kubelet reads static Pods only from the \`staticPodPath\` in its configuration, \`/var/lib/kubelet/config.yaml\`."`,
+    `"\`/srv/kubelet/static/frontend.yaml\` on node02 does not exist. You created \`/etc/kubernetes/manifests/f.yaml\` on node02 at 0:00, with \`sudo cp f.yaml /etc/kubernetes/manifests/\`. The kubelet reads static Pods only from the \`staticPodPath\` in its configuration, \`/var/lib/kubelet/config.yaml\`."`,
   );
   expect([diagnosis?.slip, diagnosis?.gap?.passage?.page.id]).toEqual([undefined, 'static-pods']);
 });

@@ -57,8 +57,8 @@ it("ends a check with what differs, and adds the author's sentence for the same 
 
     50 of 100 points (time 0:00, target 3:00)
 
-    Mistake: ConfigMap offers is in namespace default, but it belongs in shop. You created it at 0:00,
-    with \`kubectl create cm offers -n default\`.
+    Why it fails: ConfigMap offers is in namespace default, but it belongs in shop. You created it at
+    0:00, with \`kubectl create cm offers -n default\`.
     You used the default namespace.
     "
   `);
@@ -67,8 +67,8 @@ it("ends a check with what differs, and adds the author's sentence for the same 
 it("leaves out the author's sentence for another mistake with the same findings", async () => {
   const fixture = await attempt(['kubectl create configmap offer -n shop', answer]);
   expect(readDiagnosis(fixture)).toMatchInlineSnapshot(`
-    "Mistake: ConfigMap offers does not exist. You created ConfigMap offer instead, at 0:00, with
-    \`kubectl create configmap offer -n shop\`."
+    "Why it fails: ConfigMap offers does not exist. You created ConfigMap offer at 0:00, with \`kubectl
+    create configmap offer -n shop\`."
   `);
   await fixture.type(create);
   expect(readDiagnosis(fixture)).toBe('');
@@ -164,9 +164,9 @@ it('counts a second cause', async () => {
     answer,
   ]);
   expect(maskTimes(readDiagnosis(fixture))).toMatchInlineSnapshot(`
-    "Mistake: \`apple\` of ConfigMap prices was changed from \`3\` to \`4\`, which fails the check "The prices
-    are unchanged". You set it at 0:00, with \`kubectl patch … -p '{"data":{"apple":"4"}}'\`.
-    There is another mistake, which the next check names once you have corrected this one."
+    "Why it fails: \`apple\` of ConfigMap prices was changed from \`3\` to \`4\`, which fails the check "The
+    prices are unchanged". You set it at 0:00, with \`kubectl patch … -p '{"data":{"apple":"4"}}'\`.
+    There is another cause, which the next check names once you have corrected this one."
   `);
   const { session } = fixture;
   expect(session.reviews.addDiagnosis(session.check()).diagnosis?.others).toBe(1);
@@ -338,8 +338,8 @@ it("names the user's harmful change in a lab with steps, and not the work of an 
   fixture.session.check();
   await fixture.type('kubectl patch configmap prices -n shop -p \'{"data":{"apple":"4"}}\'');
   expect([readDiagnosis(fixture), readHint(fixture)].join('\n')).toMatchInlineSnapshot(`
-    "Mistake: \`apple\` of ConfigMap prices in namespace shop was changed from \`3\` to \`4\`. Undoing this
-    makes the check "The prices are unchanged" pass.
+    "Why it fails: \`apple\` of ConfigMap prices in namespace shop was changed from \`3\` to \`4\`. Undoing
+    this makes the check "The prices are unchanged" pass.
     1 of 1: \`\`\`
     kubectl edit configmap prices -n shop
     \`\`\`
@@ -361,8 +361,9 @@ it('finds the harmful change among many harmless ones in a lab without a solutio
     ...names.map((name) => `kubectl create configmap ${name}`),
   ];
   expect(readDiagnosis(await attempt(lines, { solution: '' })).replace(/\d:\d\d/g, '0:00')).toMatchInlineSnapshot(`
-    "Mistake: \`apple\` of ConfigMap prices was changed from \`3\` to \`4\`. You set it at 0:00, with \`kubectl
-    patch … -p '{"data":{"apple":"4"}}'\`. Undoing this makes the check "The prices are unchanged" pass."
+    "Why it fails: \`apple\` of ConfigMap prices was changed from \`3\` to \`4\`. You set it at 0:00, with
+    \`kubectl patch … -p '{"data":{"apple":"4"}}'\`. Undoing this makes the check "The prices are
+    unchanged" pass."
   `);
 });
 
@@ -437,7 +438,7 @@ it('saves the chain of `why` when an exam task is diagnosed', async () => {
   await fixture.type('kubectl get pods -n shop');
   exam.finish();
   const text = formatReview(fixture.review('1'), style).replace(/cka\d+/g, 'HOST');
-  expect(text.slice(text.indexOf('Why it fails:'), text.indexOf('\nChecks'))).toMatchInlineSnapshot(`
+  expect(text.slice(text.indexOf('Mistake:'), text.indexOf('\nChecks'))).toMatchInlineSnapshot(`
     "Mistake: Pod web has \`nodeSelector: {a: b}\`, which fails the check "It runs". You set it at 0:00,
     with \`kubectl run\`.
     The shortest way to find it:
