@@ -24,9 +24,9 @@ it('pairs no copy with a missing manifest, but teaches where the kubelet looks',
   );
 
   expect(withoutTimes(text)).toMatchInlineSnapshot(
-    `"\`/srv/kubelet/static/frontend.yaml\` on node02 does not exist. You created \`/etc/kubernetes/manifests/f.yaml\` on node02 at 0:00, with \`sudo cp f.yaml /etc/kubernetes/manifests/\`. The kubelet reads static Pods only from the \`staticPodPath\` in its configuration, \`/var/lib/kubelet/config.yaml\`."`,
+    `"The next requirement is "The static Pod runs on node02". \`/srv/kubelet/static/frontend.yaml\` on node02 does not exist. The kubelet reads static Pods only from the \`staticPodPath\` in its configuration, \`/var/lib/kubelet/config.yaml\`."`,
   );
-  expect([diagnosis?.slip, diagnosis?.gap?.passage?.page.id]).toEqual([undefined, 'static-pods']);
+  expect([diagnosis?.kind, diagnosis?.slip]).toEqual(['unfinished', undefined]);
 });
 
 it('names the field of a wrong selector in Docs, and not the key of a label', () => {
