@@ -56,6 +56,13 @@ Pod template:
     a decimal mode: ['0440', '440']
     whole cores: [100m, '100']
 
+command:
+  solution: |
+    kubectl create deployment web --image=busybox:1.36 --replicas=0 -- sleep infinity
+  read: kubectl get deployment web -o jsonpath='{..command}'
+  mistakes:
+    one list item: [sleep infinity, "'sleep infinity'"]
+
 environment:
   prepare:
     - kubectl create configmap web --from-literal=SIZE=3
