@@ -2,6 +2,7 @@
 import { type LabOutline, parseIncidentId } from '../labs/index.ts';
 import {
   type Answer,
+  buildStudyPlan,
   computeReadiness,
   countTutorials,
   type DayFact,
@@ -26,6 +27,7 @@ import {
   type RecurringSlip,
   type SkillStep,
   type StudyModel,
+  type StudyPlan,
   type TutorialCount,
   type TutorialStanding,
 } from '../progress/study/index.ts';
@@ -61,6 +63,10 @@ export class ProgressSnapshot {
     this.practiceDays = [...new Set(listPracticeDays(model))].sort((a, b) => a - b);
     this.slips = listRecurringSlips(model.progress, model.sources.day);
     this.losses = listOpenLosses(model);
+  }
+
+  plan(): StudyPlan {
+    return buildStudyPlan(this.model);
   }
 
   /** The gains of all days. */

@@ -1,5 +1,5 @@
 // Draws the faults, the application and the names of an incident from its options.
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { PlaceholderValues } from '../lab.ts';
 import { fillPlaceholders } from '../values.ts';
 import { formatIncidentId } from './id.ts';
@@ -21,8 +21,7 @@ export const commonPlaceholders = ['node', 'other_node', 'tier', 'request'];
 export const supportsFault = ({ features }: IncidentApplication, { needs }: Fault): boolean =>
   needs.every((feature) => features.includes(feature));
 
-const rankOf = (key: string, name: string): number =>
-  createHash('sha256').update(`${key}/${name}`).digest().readUInt32BE();
+const rankOf = (key: string, name: string): number => Number.parseInt(hash('sha256', `${key}/${name}`).slice(0, 8), 16);
 
 /**
  * Shuffles by giving each item its own rank, so adding an item to the catalog changes only the incidents that draw it.

@@ -139,8 +139,8 @@ export function homeScreen(app: App): AppScreen {
   const { progress } = app.session;
   if (progress.isNewUser) return firstStartScreen(app);
 
-  const plan = readToday(app);
   const snapshot = progress.snapshot();
+  const plan = readToday(app, snapshot.plan());
   const tomorrow = plan.items.some(isLeft) ? undefined : plan.daysLeft === 0 ? [] : progress.tomorrow().items;
   const showsGains = plan.items.length > 0 && (tomorrow !== undefined || isDayEnding(plan));
   const content = {

@@ -25,8 +25,7 @@ export const isUnsolved = ({ cause }: PlanItem): boolean => cause.kind === 'unso
 export const isDone = (item: PlanItem): boolean => !isToDo(item) && !isUnsolved(item);
 
 /** The plan, in which the open lab is in progress. */
-export function readToday(app: App): StudyPlan {
-  const plan = app.session.progress.plan();
+export function readToday(app: App, plan: StudyPlan = app.session.progress.plan()): StudyPlan {
   const open = app.session.current();
   const items = plan.items.map((item): PlanItem => {
     const isOpen = isPending(item) && open?.solved === false && isAttemptAt(open, item);
