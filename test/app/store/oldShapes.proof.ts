@@ -2,6 +2,7 @@
 //   lostServer                (70d0523) a kubelet that was restarted with a wrong port, whose file is right again
 //   etcdRunning, etcdStopped  (efcc021) etcd after its manifest was moved away and back, or only away
 //   attach                    (1e06b5f) a shell that was attached to, and an nginx whose ConfigMap has changed
+//   dns                       (5f56a5ef3^) a script that has looked up two names, and prints the results after a sleep
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -57,6 +58,11 @@ it('keeps the data of a stopped etcd', () => {
 
 it('keeps the output of an attached session, and the configuration that a server has read', () => {
   expect(openSandbox('attach')('kubectl logs sh; kubectl exec web -- curl -s localhost')).toBe('first\nsecond\nold\n');
+});
+
+it('keeps what a running script has looked up', () => {
+  const output = openSandbox('dns')('kubectl delete service web >/dev/null; sleep 300; kubectl logs client');
+  expect(output).toBe("wget: bad address 'nowhere'\n2 1\n");
 });
 
 it.each(['lab', 'exam'] as const)('keeps the one history of all shells in the %s of format 2', (name) => {
