@@ -5,32 +5,8 @@ import type { Connection, NetworkClient } from '#lib/wire/index.ts';
 import type { FileGrowth } from '#linux/shell/index.ts';
 import type { ContainerRequest, ContainerResponse, PackedInputs, ProgramReplayState } from './program.ts';
 
-/**
- * Migrates a result saved by an older version, which stored resolved addresses without the DNS response, and DNS
- * connections without `speaks`.
- */
-function migrateResult(answer: unknown): unknown {
-  if (typeof answer !== 'object' || answer === null) return answer;
-  const { name, addresses, outcome, port } = answer as {
-    name?: string;
-    addresses?: string[];
-    outcome?: string;
-    port?: number;
-  };
-  if (addresses)
-    return {
-      status: 200,
-      body: JSON.stringify([
-        { status: 'NOERROR', answers: addresses.map((data) => ({ name: `${name}.`, ttl: 30, type: 'A', data })) },
-      ]),
-    };
-  return outcome === 'open' && port === 53 ? { ...answer, speaks: true } : answer;
-}
-
-function unpackInputs({ answers, order }: PackedInputs): unknown[] {
-  const known = answers.map(migrateResult);
-  return order.flatMap((place) => (place < 0 ? Array<null>(-place).fill(null) : [known[place]]));
-}
+const unpackInputs = ({ answers, order }: PackedInputs): unknown[] =>
+  order.flatMap((place) => (place < 0 ? Array<null>(-place).fill(null) : [answers[place]]));
 
 function packInputs(inputs: readonly unknown[]): PackedInputs | undefined {
   const places = new Map<string, number>();

@@ -3,6 +3,7 @@ import { copyEtcdState } from '#cluster/etcd/copy.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type ContainerRun, findRunOfProgram, type HostState, isActive } from '#linux/host/index.ts';
+import type { ProgramReplayState } from '#node/containers/index.ts';
 import { loadKubeletClient } from '#node/kubelet/index.ts';
 import type { Migration } from '../savedKinds.ts';
 
@@ -18,6 +19,17 @@ function convertKubeletError(host: HostState & { lostServer?: string; apiFailure
   host.apiError = { layer: 'address', cause: '', requests: {}, isRecorded: true };
 }
 
+type OldInput = { name?: string; addresses?: string[]; outcome?: string; port?: number };
+
+/** A program's lookup had the addresses without the DNS response, and its connection to the server had no `speaks`. */
+function convertInput(input: unknown): unknown {
+  const { name, addresses, outcome, port } = (input ?? {}) as OldInput;
+  if (!addresses) return outcome === 'open' && port === 53 ? { ...(input as OldInput), speaks: true } : input;
+
+  const answers = addresses.map((data) => ({ name: `${name}.`, ttl: 30, type: 'A', data }));
+  return { status: 200, body: JSON.stringify([{ status: 'NOERROR', answers }]) };
+}
+
 /** `said` is the output of attached sessions, in chunks, and `read` has the files that a server has read. */
 function convertRun(run: ContainerRun & { said?: ContainerRun['asked']; read?: Record<string, string> }): void {
   const { said, read, asked = [], startedAt } = run;
@@ -31,6 +43,9 @@ function convertRun(run: ContainerRun & { said?: ContainerRun['asked']; read?: R
   if (read) run.past ??= { until: startedAt - 1, read };
   if (said) delete run.said;
   if (read) delete run.read;
+
+  const { heard }: Partial<ProgramReplayState> = run.past ?? {};
+  if (heard) heard.answers = heard.answers.map(convertInput);
 }
 
 /** A single etcd had the time at which it opened its database, and the `name` in that file. */
