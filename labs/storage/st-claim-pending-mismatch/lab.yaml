@@ -42,7 +42,7 @@ hints:
   - items: [2]
     text: The storage class, access modes, capacity and volume mode must all be compatible. More than one of them is wrong.
   - items: [2]
-    text: Save the PVC with `kubectl get pvc __CLAIM__ -n __SPACE__ -o yaml`, fix `storageClassName` and `volumeMode`, then delete the PVC and create it from the file.
+    text: Save the PVC with `kubectl get pvc __CLAIM__ -n __SPACE__ -o yaml`, make sure that `storageClassName` and `volumeMode` match the volume, then delete the PVC and create it from the file.
 prepare:
   - kubectl apply -f archive.yaml
 checks:
