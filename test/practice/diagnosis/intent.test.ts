@@ -6,6 +6,8 @@ import type { ClusterState } from '#cluster/index.ts';
 import { untouched } from '#practice/diagnosis/blame/index.ts';
 import type { Difference } from '#practice/diagnosis/compare/difference.ts';
 import { listReaders } from '#practice/diagnosis/search/restarts.ts';
+import { phrase } from '#practice/diagnosis/phrases.ts';
+import { describeAnswer } from '#practice/diagnosis/text/answers.ts';
 import { findLesson } from '#practice/diagnosis/text/lessons.ts';
 import { guideOf } from '#practice/labs/incidents/layers.ts';
 import { sampleDiagnosis } from './sample.ts';
@@ -46,4 +48,11 @@ it.each([
   ['metrics', 'kubectl get apiservice v1beta1.metrics.k8s.io'],
 ])('starts a fault of the control plane with the symptom %s with its own command', (symptom, command) => {
   expect(guideOf({ layer: 'control-plane', symptom }).overview).toBe(command);
+});
+
+it('does not quote the empty sections of an unfinished kubeconfig', () => {
+  const head = 'apiVersion: v1\nkind: Config\nusers:\n- name: ines\n';
+  const whole = `${head}clusters:\n- name: main\ncontexts:\n- name: ines\ncurrent-context: ines\n`;
+  const begun = `${head}clusters: null\ncontexts: null\ncurrent-context: ""\n`;
+  expect(describeAnswer(begun, whole, phrase('item.constraints')).key).toBe('answer.incomplete');
 });

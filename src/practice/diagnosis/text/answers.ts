@@ -23,6 +23,9 @@ export const findOwnCredentialLine = (text: string, expected: string): string | 
     ? subtract(text.split('\n'), expected.split('\n')).find(isCredentialLine)
     : undefined;
 
+/** `kubectl config` writes such a line for each part of a kubeconfig that has not been set yet. */
+const isEmptySection = (line: string): boolean => /^[\w-]+: (null|"")$/.test(line);
+
 export function describeAnswer(text: string, expected: string, subject: Phrase): Phrase {
   const mine = normalizeLines(text);
   const reference = normalizeLines(expected);
@@ -33,6 +36,7 @@ export function describeAnswer(text: string, expected: string, subject: Phrase):
   if (findOwnCredentialLine(text, expected)) return phrase('state.credentials', params, 'value');
   if (isPem(text) && extra.length > 1) return phrase('answer.otherPem', params);
   if (extra.length === 1) return phrase(mine.length === 1 ? 'answer.value' : 'state.line', params, 'value');
+  if (extra.length > 1 && isKubeconfig(text) && extra.every(isEmptySection)) return phrase('answer.incomplete', params);
   if (extra.length > 1) return phrase('answer.lines', params, 'value');
   if (missing.length > 0) return phrase('answer.incomplete', params);
   if (mine.length > reference.length) return phrase('answer.repeated', params);
