@@ -215,7 +215,7 @@ it.each([
   expect(store.readProgress().walk).toEqual({ walk: 'first', step });
 });
 
-it('restores the scheduler that a moved step had stopped', () => {
+it('asks, and then restores the scheduler that a moved step had stopped', () => {
   const store = createStore();
   const shell = (host: string, line: string) =>
     store.withCluster((cluster) => createLabWorld(cluster).shell(host, line).stdout);
@@ -225,7 +225,11 @@ it('restores the scheduler that a moved step had stopped', () => {
   store.changeProgress((draft) => {
     draft.walk = { walk: 'first', step: 'restore' };
   });
-  new TutorialRunner(store).enter();
+  // The release that had this step did not record which files the tutorial created. This store rolls nothing back, so
+  // it shows what happens once the user agrees.
+  expect(() => new TutorialRunner(store).enter()).toThrow(
+    `The tutorial would delete or change your controlplane:/home/candidate/kube-scheduler.yaml, node01:${directory}/kube-scheduler.yaml.`,
+  );
   const found = ['controlplane', 'node01'].map((host) => shell(host, `ls ${directory} | grep scheduler`));
   expect(found).toEqual(['kube-scheduler.yaml\n', '']);
 });
