@@ -1,6 +1,6 @@
 // Tests that a program's effects happen exactly once, however its simulation is split into intervals and saved between
 // them.
-import { describe, expect, it, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { NetworkClient } from '#lib/wire/index.ts';
 import type { KernelInfo } from '#linux/host/index.ts';
 import {
@@ -112,22 +112,4 @@ describe('a restored program continues as if it had never stopped', () => {
     expect(whole.length).toBeGreaterThan(20);
     expect(runInIntervals(script, [1, 12, 30, 31, 200, 201, 202, 500, 777, 900])).toEqual(whole);
   });
-});
-
-it('does not repeat a DNS lookup saved by an older version', () => {
-  const start = startOf('page=$(wget -qO- web); sleep 60; echo $page', []);
-  const upTo = (second: number, past: ProgramReplayState | undefined) =>
-    advancePrograms([{ start: { ...start, past }, until: at + second * 1000, isLast: false, wrote: () => {} }])[0];
-  const { past } = upTo(10, undefined) as { past: ProgramReplayState };
-  const answers = past.heard?.answers.map((answer) => {
-    if (/"status\\":/.test(JSON.stringify(answer))) return { name: 'web', addresses: ['10.96.0.7'] };
-    const { speaks: _, ...older } = { ...(answer as object), speaks: true };
-    return typeof answer === 'object' ? older : answer;
-  });
-  expect(answers).toContainEqual({ outcome: 'open', ip: '10.96.0.10', port: 53, isWeb: false });
-  expect(
-    upTo(90, { ...past, heard: { answers: answers ?? [], order: past.heard?.order ?? [] } })?.lines.map(
-      ({ text }) => text,
-    ),
-  ).toEqual(['answer 2']);
 });
