@@ -111,7 +111,7 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
     expect([gaps, lab && syllabus.findLabGaps(lab), lab?.difficulty]).toEqual([[], [], 1]);
   });
 
-  it('is followed by a test at exam level that needs only what has been taught so far', () => {
+  it('is followed by a test that needs only what has been taught so far, at exam level or as an easy incident', () => {
     const taught = tutorials.filter(({ order }) => order <= tutorial.order);
     const syllabus = new Syllabus(taught);
     const student = new Student({}, catalog);
@@ -123,7 +123,7 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
 
     const task = findUnitTest(new StudyModel(student.store), tutorial, syllabus);
     const test = task && buildTask(student.store, task.id);
-    expect([test && syllabus.findLabGaps(test), test?.difficulty]).toEqual([[], 2]);
+    expect([test && syllabus.findLabGaps(test), test?.difficulty]).toEqual([[], test?.incident ? 1 : 2]);
     expect(test?.skills?.filter((skill) => tutorial.skills.includes(skill))).not.toEqual([]);
   });
 
