@@ -216,6 +216,10 @@ a resized volume of another class:
   lab: st-class-retain-existing
   script: other-volume-modified.sh
 
+a violation by an uninstall:
+  lab: ca-helm-find-remove
+  script: cleaned-up.sh
+
 a violation without a repair:
   lab: sn-clusterip-endpoints-file
   script: gate-removed.sh
@@ -316,6 +320,10 @@ an upgrade that has only begun:
   script: ssh node01 sudo apt-mark unhold kubeadm
 
 a recreated Pod that the task protects:
+  lab: wl-resize-in-place
+  script: replaced.sh
+
+a changed Pod that may be recreated:
   lab: ts-egress-policy-dns
   script: host-alias.sh
 

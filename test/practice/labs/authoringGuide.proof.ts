@@ -54,7 +54,7 @@ it('the example passes verification', () => {
       `ok untouched, values ${n} 0`,
       `ok solution.sh, values ${n} 100`,
       `ok also/patch.sh, values ${n} 100`,
-      `ok wrong/recreated.sh, values ${n} 90`,
+      `ok wrong/recreated.sh, values ${n} 60`,
       `ok wrong/pod-address.sh, values ${n} 70`,
       ...(n === 1
         ? [
