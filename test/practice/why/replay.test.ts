@@ -52,3 +52,10 @@ it('explains a command only if it fails as it did for the user', () => {
   expect(findCause(line, refused)).toMatch(/^Nothing listens on port 1 /);
   expect(findCause(line, 'bash: k: command not found')).toMatch(/^Service menu selects/);
 });
+
+it.each(['-bash: ', 'bash: line 3: ', 'bash: -c: line 1: '])(
+  "ignores the shell's prefix `%s` in an error",
+  (prefix) => {
+    expect(findCause('git status', `${prefix}git: command not found`)).toMatch(/^This is a limit of the lab/);
+  },
+);

@@ -165,9 +165,12 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
   };
 }
 
+/** It depends on whether the shell is interactive, a login shell or a script. */
+const shellPrefix = /^-?(?:ba)?sh: (?:-c: )?(?:line \d+: )?/gm;
+
 /** Whether a repeated command hangs, or fails as it did before. Times and ports differ, and a terminal adds or hides lines. */
 export function repeatsError({ status, output, effects }: CommandTrace, error: string): boolean {
-  const normalize = (text: string): string => text.replace(/[\d\s*]+/g, '');
+  const normalize = (text: string): string => text.replace(shellPrefix, '').replace(/[\d\s*]+/g, '');
   const [start = ''] = error.split('…');
   return status === undefined || normalize(`${effects?.error?.text ?? ''}\n${output}`).includes(normalize(start));
 }
