@@ -201,7 +201,8 @@ it('finds a manifest that was edited in the own shell, before and after it is fi
 
 it('keeps the variables and aliases of a piped script', () => {
   const { type } = openHome();
-  const script = 'ssh controlplane\nexport KUBECONFIG=/etc/kubernetes/admin.conf\nk get nodes\ncka-lab why\n';
+  const alias = 'shopt -s expand_aliases\nalias k=kubectl';
+  const script = `ssh controlplane\nexport KUBECONFIG=/etc/kubernetes/admin.conf\n${alias}\nk get nodes\ncka-lab why\n`;
   expect(type('cka-lab shell', script)).toContain('Try: sudo kubectl get nodes\n');
 });
 
