@@ -173,6 +173,7 @@ describe('status and the short forms', () => {
       lab: expect.stringMatching(/^gen-workloads-1-\d+$/),
       steps: 14,
       state: 'new',
+      skipped: false,
       step: null,
       finishedAt: null,
     });

@@ -50,7 +50,7 @@ describe('an exam', () => {
     );
     type('kubectl create namespace mine');
     expect(type('cka-lab exam start mock-a --seed 1')).toMatch(
-      /^(2:00:00|1:59:5\d) left\n\n +WEIGHT {2}HOST .*\n 1 +5% /,
+      /^As in the real exam, look things up on kubernetes\.io, .*\n+(2:00:00|1:59:5\d) left\n\n +WEIGHT {2}HOST .*\n 1 +5% /,
     );
     for (const command of ['check', 'hint', 'solution', 'cluster new']) {
       expect(type(`cka-lab ${command}`)).toBe(
