@@ -61,8 +61,8 @@ async function measureAfterPause(terminal, name) {
   await terminal.waitFor(':~$');
   await readUntilIdle(terminal);
   const background = readBackgroundTime(terminal);
-  const check = await terminal.send(keys.F2, isAnswered(/^ Check\b/m));
-  const hint = await terminal.send(keys.F3, isAnswered(/^ Hint\b/m));
+  const check = await terminal.send(keys.F2, isAnswered(/─ Check\b/));
+  const hint = await terminal.send(keys.F3, isAnswered(/─ Hint\b/));
   return [
     row(`${name}: F2 after a pause`, check, aim),
     row(`${name}: F3 after it`, hint, aim),
