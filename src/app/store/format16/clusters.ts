@@ -3,7 +3,6 @@ import { copyEtcdState } from '#cluster/etcd/copy.ts';
 import type { ClusterState } from '#cluster/index.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { type ContainerRun, findRunOfProgram, type HostState, isActive } from '#linux/host/index.ts';
-import type { ProgramReplayState } from '#node/containers/index.ts';
 import { loadKubeletClient } from '#node/kubelet/index.ts';
 import type { Migration } from '../savedKinds.ts';
 
@@ -44,7 +43,7 @@ function convertRun(run: ContainerRun & { said?: ContainerRun['asked']; read?: R
   if (said) delete run.said;
   if (read) delete run.read;
 
-  const { heard }: Partial<ProgramReplayState> = run.past ?? {};
+  const { heard }: { until?: Instant; heard?: { answers: unknown[] } } = run.past ?? {};
   if (heard) heard.answers = heard.answers.map(convertInput);
 }
 
