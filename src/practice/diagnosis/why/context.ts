@@ -165,7 +165,7 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
   };
 }
 
-/** It depends on whether the shell is interactive, a login shell or a script. */
+/** The start of an error of the shell, such as `-bash: ` at a prompt, or `bash: line 3: ` in a script. */
 const shellPrefix = /^-?(?:ba)?sh: (?:-c: )?(?:line \d+: )?/gm;
 
 /** Whether a repeated command hangs, or fails as it did before. Times and ports differ, and a terminal adds or hides lines. */
