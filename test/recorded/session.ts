@@ -1,4 +1,4 @@
-// Reads and writes `.session` files. docs/recordings.md describes the format.
+// Reads and writes `.session` files. README.md describes the format.
 import { readFileSync } from 'node:fs';
 
 export interface CommandOutput {
