@@ -68,15 +68,19 @@ export function openTestApp(columns: number, rows: number, more: Partial<AppDeps
       .map((line) => line.trimEnd())
       .join('\n');
   opened = { frame };
-  // Test files share this module, so a top-level afterEach would apply only to the first one.
-  onTestFinished(() => {
+  const close = (): void => {
     ink.unmount();
     app.close();
+  };
+  // Test files share this module, so a top-level afterEach would apply only to the first one.
+  onTestFinished(() => {
+    close();
     expect([...misusedKeys], 'broken rules for keys').toEqual([]);
   });
   return {
     app,
     deps,
+    close,
     hasQuit: () => left,
     copied: () => copied,
     type: async (...texts: string[]) => {

@@ -107,7 +107,7 @@ export class Computer {
   }
 
   quitApp(): void {
-    this.window?.app.close();
+    this.window?.close();
     this.window = undefined;
   }
 
