@@ -284,6 +284,7 @@ export class AppController implements App {
     if (this.screen.isOfExam && this.screen === this.working?.screen) this.terminalLeft();
     if (this.working?.screen.isOfExam) this.closeWork();
     if (this.screen.isOfExam) this.navigate(to);
+    else this.screen.examChanged?.();
     this.showMessage(reason);
   }
 

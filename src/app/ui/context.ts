@@ -70,6 +70,8 @@ export interface AppScreen {
   tick?(): void;
   /** Counts the user's time, on a screen that is not of a lab or an exam. */
   recordActivity?(activity: { wasInEditor: boolean }): void;
+  /** Called when another window has changed the exam, on a screen that is not of the exam. */
+  examChanged?(): void;
   /** Called each time the screen becomes visible. */
   shown?(): void;
   /** Called when another screen replaces this one or the app exits. */

@@ -65,3 +65,29 @@ it('starts a solved exam task as a new lab', async () => {
   computer.quitApp();
   expect([session.opened().lab.id, session.opened().kind]).toEqual([lab.id, 'lab']);
 });
+
+it.each([
+  ['is running', 60],
+  ['ran out while the app was closed', 86_400],
+])('removes an exam from Home that %s and is finished in another window', async (_, seconds) => {
+  const computer = new Computer();
+  const { exam } = computer.session;
+  exam.start('placement', { seed: 1 });
+  computer.wait(seconds);
+  await computer.openApp();
+  const isShown = (screen: string): boolean[] => [
+    / left$/m.test(screen.split('\n')[0]!),
+    /▌ Exam +(See|Continue|Open)/.test(screen),
+  ];
+  const before = await computer.look();
+
+  exam.finish();
+  computer.wait(10);
+  const after = await computer.look();
+  computer.quitApp();
+  expect([isShown(before), isShown(after)]).toEqual([
+    [true, true],
+    [false, false],
+  ]);
+  expect(after).toMatch(/\n The exam was finished in another window\. +\^G Menu$/);
+});

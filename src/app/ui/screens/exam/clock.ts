@@ -89,7 +89,9 @@ export class ExamClock {
    */
   private end(): void {
     const { app } = this;
-    if (!app.isSuspended && (this.hasRun || app.screen.isOfExam)) finishExam(app, app.translate('exam.clock.over'));
+    if (app.isSuspended) return;
+    if (this.hasRun || app.screen.isOfExam) finishExam(app, app.translate('exam.clock.over'));
+    else this.readExam();
   }
 
   private readExam(): void {
@@ -102,6 +104,7 @@ export class ExamClock {
       return;
     }
     this.refresh(now);
+    if (now.state === 'over') return;
     if (now.state !== view?.state) app.leaveExam('exam', app.translate('exam.continuedElsewhere'));
     else if (now.current !== view.current) app.showMessage(app.translate('exam.continuedElsewhere'));
   }

@@ -158,6 +158,7 @@ export function homeScreen(app: App): AppScreen {
   const screen: AppScreen = {
     view: () => <Home content={content} />,
     shown: () => completeInBackground(app, app.session.reviews.openPendingDiagnoses(), screen, refresh),
+    examChanged: () => app.navigate('home'),
   };
   return screen;
 }
