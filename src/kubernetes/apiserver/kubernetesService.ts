@@ -1,7 +1,7 @@
 // Maintains the `kubernetes` Service and its endpoints, through which in-cluster clients reach the API server. Mirrors
 // upstream's kubernetesservice controller.
 
-import type { Json } from '#lib/json.ts';
+import { type Json, parseTime } from '#lib/json.ts';
 import type { Instant, RequeueAt } from '#lib/sim/index.ts';
 import { ignoreApiError } from '../apimachinery/status.ts';
 import bootstrap from '../apis/facts/bootstrap.json' with { type: 'json' };
@@ -83,7 +83,11 @@ function updateEndpoints(client: Client, addresses: readonly string[]): void {
   }
 }
 
-const roundUpToInterval = (at: Instant): Instant => Math.ceil(at / interval) * interval;
+/** The intervals count from the creation of the cluster, so that they move with a cluster that is shifted in time. */
+function roundUpToInterval(client: Client, at: Instant): Instant {
+  const since = parseTime(client.find('namespaces', namespace)?.metadata.creationTimestamp) || 0;
+  return since + Math.ceil((at - since) / interval) * interval;
+}
 
 export const createKubernetesServiceController = (
   masters: () => LiveApiServers,
@@ -100,10 +104,10 @@ export const createKubernetesServiceController = (
   reconcile(_, { client, now }: ComponentContext): RequeueAt {
     const missing = ['services', 'endpoints', slices].some((resource) => !client.find(resource, name, namespace));
     // A missing object is recreated at the next interval, not immediately.
-    if (missing && roundUpToInterval(now) !== now) return roundUpToInterval(now);
+    if (missing && roundUpToInterval(client, now) !== now) return roundUpToInterval(client, now);
     ensure(client, 'services', () => service(readRangeFlag()));
     const { addresses, until } = masters();
     if (addresses.length > 0) updateEndpoints(client, addresses);
-    return until && roundUpToInterval(until);
+    return until && roundUpToInterval(client, until);
   },
 });
