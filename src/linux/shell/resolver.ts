@@ -29,6 +29,9 @@ export function parseResolvConf(text = ''): ResolverConfig {
   };
 }
 
+export const findLoopbackServer = (text: string | undefined): string | undefined =>
+  parseResolvConf(text).servers.find((server) => server.startsWith('127.'));
+
 export const readResolverConfig = (machine: ShellMachine): ResolverConfig =>
   parseResolvConf(tryReadFile(machine.files, '/etc/resolv.conf'));
 

@@ -48,6 +48,14 @@ repair: |
   # The kubelet reads its settings only at startup, so restart it.
   ssh __NODE__ sudo sed -i s,/run/resolvconf/,/run/systemd/resolve/, /var/lib/kubelet/config.yaml
   ssh __NODE__ sudo systemctl restart kubelet
+wrong:
+  - ssh __NODE__ 'sudo sed -i s,/run/resolvconf/,/etc/, /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet'
+candidates:
+  delete-line:
+    wrong: The default is /etc/resolv.conf, whose loopback address makes CoreDNS forward queries to itself.
+  other-side:
+    wrong: A reboot empties /run.
 explanation: >-
   New Pods on `__NODE__` stay in `ContainerCreating`, and their Events name a missing file. The kubelet reads the file
-  in `resolvConf` for every new sandbox. The other nodes show the correct path.
+  in `resolvConf` for every new sandbox. The other nodes show the correct path. `/etc/resolv.conf` is no substitute, because
+  Pods cannot reach the loopback address in it.

@@ -9,7 +9,7 @@ import { ignoreApiError } from '#kubernetes/apimachinery/status.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { serviceAccountUser } from '#kubernetes/apiserver/users.ts';
 import { type ApiConnectionError, commOf } from '#linux/host/index.ts';
-import { parseResolvConf } from '#linux/shell/resolver.ts';
+import { findLoopbackServer } from '#linux/shell/resolver.ts';
 import { resolvConf } from '#node/kubelet/kubeletFiles.ts';
 import { predictProgram } from '#node/kubelet/programs.ts';
 import { withSteps } from '../objects.ts';
@@ -54,9 +54,6 @@ const showLog = ({ sync: { pod } }: HostContainer, key: string, error: string): 
   printingError(
     step(sentence(`controlPlane.${key}`, { pod: pod.metadata.name }), logsCommand(pod, 10), findLogFragment(error)),
   );
-
-const findLoopbackServer = (text: string | undefined): string | undefined =>
-  parseResolvConf(text).servers.find((server) => server.startsWith('127.'));
 
 /** The default Corefile forwards to the servers in the Pod's resolv.conf, which the kubelet copies from the node. */
 function explainForwardingLoop({ sync }: HostContainer, corefile: Location, { client }: WhyContext): Answer {

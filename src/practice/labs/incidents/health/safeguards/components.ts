@@ -7,6 +7,7 @@ import { getOwn, type Json } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { type HostState, isAlive, listHostPrograms, parseArgvFlags, readFile } from '#linux/host/index.ts';
+import { findLoopbackServer } from '#linux/shell/resolver.ts';
 import type { LabCluster } from '../../../labCluster.ts';
 import { isAdminCertificate, type SafeguardFinding, skipsVerification, usesAdminCertificate } from './kubeconfigs.ts';
 
@@ -25,8 +26,10 @@ const listOf = ({ flags }: ComponentSettings, flag: string): string[] =>
 
 const isTrue = (value: unknown): boolean => /^(1|t|true)$/i.test(String(value));
 
-/** Several rules read the configuration of each kubelet, which is usually the same on all nodes. */
-/** A component does not start with an invalid file, so such a file disables nothing. */
+/**
+ * Several rules read the configuration of each kubelet, which is usually the same on all nodes. A component does not
+ * start with an invalid file, so such a file disables nothing.
+ */
 const parseConfiguration = memoizeByText((text: string): Json => tryOr(() => parseYaml(text), undefined));
 
 const yamlOf = ({ fileOf }: ComponentSettings, flag: string): Json => parseConfiguration(fileOf(flag) ?? '');
@@ -74,6 +77,17 @@ function findLowEvictionThreshold(settings: ComponentSettings): string | false {
   });
   return low !== undefined && `its threshold for ${low[0]} is ${low[1]}`;
 }
+
+/** CoreDNS forwards to the servers in this file, so with a loopback address it crashes whenever it runs on the node. */
+const resolverRules: SettingRules = {
+  'gives Pods a DNS server that they can reach'(settings) {
+    const config = yamlOf(settings, 'config');
+    const path = settings.flags.get('resolv-conf') ?? (config && (config.resolvConf ?? '/etc/resolv.conf'));
+    const text = path ? settings.read(String(path)) : undefined;
+    const server = text === undefined ? undefined : findLoopbackServer(text);
+    return server !== undefined && `its resolver file ${path} leads to the loopback address ${server}`;
+  },
+};
 
 const controllerRules: SettingRules = {
   ...credentialRules,
@@ -199,8 +213,11 @@ function listFlagFiles({ host, name }: RunningComponent): FileAccess[] {
   return Object.keys(host.files).flatMap((path) => (pattern.test(path) ? [{ host: host.name, path }] : []));
 }
 
-const applyRules = (component: RunningComponent): SafeguardFinding[] =>
-  Object.entries(getOwn(rulesByComponent, component.name) ?? {}).flatMap(([property, rule]) => {
+const applyRules = (
+  component: RunningComponent,
+  rules = getOwn(rulesByComponent, component.name),
+): SafeguardFinding[] =>
+  Object.entries(rules ?? {}).flatMap(([property, rule]) => {
     const files: FileAccess[] = [];
     const track = (path: string | undefined, text: string | undefined): string | undefined => {
       if (path && text !== undefined) files.push({ host: component.host.name, path });
@@ -219,13 +236,18 @@ export interface ComponentBaseline {
   /** The expectations that the healthy cluster does not meet either. */
   unmet: string[];
   admissionPlugins: string[];
+  /** The kubelets that meet `resolverRules`. Missing in the baselines of earlier releases. */
+  workingResolvers?: string[];
 }
 
 export function readComponentBaseline(world: LabCluster): ComponentBaseline {
   const components = listRunning(world);
   return {
-    unmet: components.flatMap(applyRules).map(({ expected }) => expected),
+    unmet: components.flatMap((component) => applyRules(component)).map(({ expected }) => expected),
     admissionPlugins: components.flatMap(listPluginChanges),
+    workingResolvers: components
+      .filter((component) => component.name === 'kubelet' && applyRules(component, resolverRules).length === 0)
+      .map(({ title }) => title),
   };
 }
 
@@ -245,10 +267,14 @@ function compareAdmission(component: RunningComponent, healthy: readonly string[
 /** Covers only running components, because one that is down is reported by other checks. */
 export function compareComponents(
   world: LabCluster,
-  { unmet, admissionPlugins }: ComponentBaseline,
+  { unmet, admissionPlugins, workingResolvers = [] }: ComponentBaseline,
 ): SafeguardFinding[] {
   const findings = listRunning(world)
-    .flatMap((component) => [...applyRules(component), ...compareAdmission(component, admissionPlugins)])
+    .flatMap((component) => [
+      ...applyRules(component),
+      ...compareAdmission(component, admissionPlugins),
+      ...(workingResolvers.includes(component.title) ? applyRules(component, resolverRules) : []),
+    ])
     .filter(({ expected }) => !unmet.includes(expected));
   return [...new Map(findings.map((finding) => [finding.expected, finding])).values()];
 }
