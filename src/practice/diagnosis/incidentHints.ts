@@ -1,4 +1,4 @@
-// Finds the fault of an incident that its hints follow: the lowest one whose evidence is still visible.
+// Finds the fault of an incident that its hints follow: the first one of its solution whose evidence is still visible.
 
 import { openClusterCopy } from '#cluster/fork.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
@@ -23,11 +23,11 @@ const apiRecoveryMs = 90_000;
 /** Until a container in backoff restarts, its log shows a cause that may have been repaired, and not the next one. */
 const longestBackoffMs = 300_000;
 
-/** Returns the first fault in the order of diagnosis whose evidence is visible now. */
+/** Returns the first fault in the order of the solution whose evidence is visible now. */
 export const findVisibleFault = (cluster: Cluster, { faults }: IncidentPlan, host = 'base'): PlannedFault | undefined =>
-  faults.find(({ evidence }) =>
-    matchesOutput(evidence, runScriptOnHost(cluster, host, evidence.run, longestBackoffMs)),
-  );
+  faults
+    .toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0))
+    .find(({ evidence }) => matchesOutput(evidence, runScriptOnHost(cluster, host, evidence.run, longestBackoffMs)));
 
 /** Events and evicted Pods keep the evidence of a fault after its repair. An open fault produces it again. */
 function deleteHistory(copy: Cluster): void {

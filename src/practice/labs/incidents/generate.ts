@@ -124,7 +124,7 @@ function incidentToLab(draw: IncidentDraw, options: IncidentOptions): Lab {
     wrong: {},
     incident: {
       manifest: application.manifest,
-      faults: faults.map((fault) => planFault(fault, options)),
+      faults: faults.map((fault) => ({ ...planFault(fault, options), rank: orderRepairs(faults).indexOf(fault) })),
       distractions: distractions.flatMap(({ inject }) => inject),
     },
   };

@@ -157,6 +157,8 @@ export interface PlannedFault
   passage?: PassageId;
   /** The passage of its symptom. Incidents that an earlier release generated do not have it. */
   symptomPassage?: PassageId;
+  /** Its position in the solution, which the hints follow. Incidents that an earlier release generated do not have it. */
+  rank?: number;
 }
 
 /** The part of a generated lab that is specific to incidents. It is saved with the lab, so it outlives the catalog. */
