@@ -59,7 +59,7 @@ function offerMissed({ missed, sprint }: DrillRound): string[] {
 
   const list = `Missed: ${missed.join(', ')}`;
   return sprint
-    ? ['', list, 'To practice them, run `cka-lab drill missed`.']
+    ? ['', list, 'To retry now, run `cka-lab drill missed`.']
     : [list, 'These come first in the next round. To retry now, run `cka-lab drill missed`.'];
 }
 
