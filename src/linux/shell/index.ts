@@ -1,4 +1,6 @@
 // The simulated shell, used on hosts and in the learner's terminal.
+
+export { parseResolvConf } from '../host/resolvConf.ts';
 export { accountNameOf, credentialsOf, homeOf, supplementaryGroupsOf } from './accounts.ts';
 export { syncCommand } from './builtins/helpers.ts';
 export { builtinNames } from './builtins/index.ts';
@@ -39,7 +41,6 @@ export {
   type LookupFailure,
   listSearchNames,
   lookUpAddress,
-  parseResolvConf,
   queryDnsServer,
   queryDnsServers,
   resolveSearchNames,

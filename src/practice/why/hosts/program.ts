@@ -9,7 +9,7 @@ import { ignoreApiError } from '#kubernetes/apimachinery/status.ts';
 import type { Pod } from '#kubernetes/apis/types.ts';
 import { serviceAccountUser } from '#kubernetes/apiserver/users.ts';
 import { type ApiConnectionError, commOf } from '#linux/host/index.ts';
-import { findLoopbackServer } from '#linux/shell/resolver.ts';
+import { findLoopbackServer } from '#linux/host/resolvConf.ts';
 import { resolvConf } from '#node/kubelet/kubeletFiles.ts';
 import { predictProgram } from '#node/kubelet/programs.ts';
 import { withSteps } from '../objects.ts';

@@ -7,7 +7,7 @@ import { getOwn, type Json } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { parseYaml } from '#lib/yaml/yaml.ts';
 import { type HostState, isAlive, listHostPrograms, parseArgvFlags, readFile } from '#linux/host/index.ts';
-import { findLoopbackServer } from '#linux/shell/resolver.ts';
+import { findLoopbackServer } from '#linux/host/resolvConf.ts';
 import type { LabCluster } from '../../../labCluster.ts';
 import { isAdminCertificate, type SafeguardFinding, skipsVerification, usesAdminCertificate } from './kubeconfigs.ts';
 
