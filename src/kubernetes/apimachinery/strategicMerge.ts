@@ -199,7 +199,7 @@ function mergeMaps(
     if (done.has(key)) continue;
     if (key.startsWith(patchDirectives.deleteFromList)) {
       const field = key.slice(patchDirectives.deleteFromList.length);
-      if (Array.isArray(merged[field]))
+      if (Array.isArray(merged[field]) && Array.isArray(value))
         merged[field] = merged[field].filter((item: Json) => !value.some((removed: Json) => deepEqual(removed, item)));
     } else if (!isDirective(key)) {
       mergeField(merged, key, value, schema?.child(key));

@@ -52,6 +52,7 @@ describe('applying a strategic merge patch', () => {
     expect(apply({ strategy: { $retainKeys: ['type'], type: 'N' } }).strategy).toEqual({ type: 'N' });
     expect(apply({ strategy: { $patch: 'replace', q: 1 } }).strategy).toEqual({ q: 1 });
     expect(apply({ '$deleteFromPrimitiveList/set': ['y'] }).set).toEqual(['x', 'z']);
+    expect(apply({ '$deleteFromPrimitiveList/set': 'y' }).set).toEqual(['x', 'y', 'z']);
     expect(apply({ set: ['w', 'x'] }).set).toEqual(['w', 'x', 'y', 'z']);
     expect(apply({ atomic: [3] }).atomic).toEqual([3]);
     expect(() => apply({ list: [{ image: 'q' }] })).toThrow(
