@@ -35,7 +35,7 @@ import { waits } from '../verifier.ts';
 import { createWhyContext } from '../why/context.ts';
 import { omitDefaults } from './defaults.ts';
 import { changeHost, openEditor, quotePath, runOnHost } from './hostSteps.ts';
-import { editObject, recreateObject, restartPods, sendManifest } from './objectSteps.ts';
+import { editObject, recreateObject, replaceObject, restartPods, sendManifest } from './objectSteps.ts';
 import { editManifest, findOwnManifest } from './ownManifest.ts';
 import { draftCommands, draftManifestEdits } from './solutionSteps.ts';
 import { formatVerb } from './verbs.ts';
@@ -151,8 +151,9 @@ export class RepairDraft {
     const secret = this.style === 'literal' ? [] : this.rewriteSecret(stored, edits);
     if (secret.length > 0) return secret;
 
-    return isRecreated
-      ? recreateObject(work.state, stored, edits, this.style === 'literal')
+    if (isRecreated) return recreateObject(work.state, stored, edits, this.style === 'literal');
+    return this.style === 'literal' && edits.some(({ path }) => path.includes('ports'))
+      ? replaceObject(work.state, stored, edits)
       : editObject(stored, edits);
   }
 

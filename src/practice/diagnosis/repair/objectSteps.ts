@@ -63,6 +63,21 @@ export function editObject(stored: KubeObject, edits: readonly PartDifference[])
   return [...edit(resizes, '--subresource=resize'), ...edit(subtract(edits, resizes))];
 }
 
+/** Sends the whole object. Unlike a patch, this can tell the TCP and UDP entries of one port number apart. */
+export function replaceObject(
+  state: ClusterState,
+  stored: KubeObject,
+  edits: readonly PartDifference[],
+  verb = 'replace',
+): DraftStep[] {
+  const file = nameFile(state, 'fixed');
+  return [
+    { command: kubectlCommand('get', stored, `-o yaml > ${file}`) },
+    { command: `vim ${file}`, change: (text) => editYaml(text, edits) },
+    { command: `kubectl ${verb} -f ${file}` },
+  ];
+}
+
 const scale = (workload: KubeObject, replicas: number): DraftStep => ({
   command: kubectlCommand('scale', workload, `--replicas=${replicas}`),
 });
@@ -104,12 +119,9 @@ export function recreateObject(
   if (stored.status?.phase === 'Bound' || listUsers(state, stored).length > 0)
     return [reason, ...recreateStorage(state, stored, fixed)];
   if (isRewritten) return [reason, ...sendManifest(fixed, 'replace --force')];
-  const file = nameFile(state, 'fixed');
-  return [
-    { ...reason, command: kubectlCommand('get', stored, `-o yaml > ${file}`) },
-    { command: `vim ${file}`, change: (text) => editYaml(text, edits) },
-    { command: `kubectl replace --force -f ${file}` },
-  ];
+  return replaceObject(state, stored, edits, 'replace --force').map((step, i) =>
+    i === 0 ? { ...reason, ...step } : step,
+  );
 }
 
 export function restartPods(stored: KubeObject, { method, subject }: Restart): Draft {
