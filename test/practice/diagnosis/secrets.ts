@@ -47,8 +47,11 @@ function readUntouchedCheck(task: DiagnosedTask): string[] {
   return listShownResults({ results, ...(concealed && { concealed }) }, loadTranslations('en')).flatMap(
     ({ title, findings, why = '' }) => [
       hasOwnTitles ? title : '',
-      // The base host is where a request starts, and says nothing about a field named `host`.
-      ...findings.flatMap(({ expected, found }) => [expected.replace(/^the base host /, ''), found]),
+      // The base host is where a request starts, and says nothing about a field named `host`. Nor does curl about `server`.
+      ...findings.flatMap(({ expected, found }) => [
+        expected.replace(/^the base host /, ''),
+        found.replace(/connect to server$/, ''),
+      ]),
       why,
     ],
   );
