@@ -13,6 +13,8 @@ const sessions = topics.clients.flatMap(sessionsOf);
 class ReplayingUser extends ShippedUser {
   override type(line: string, input?: string) {
     this.commandTime = commandTime(line);
+    // Helm's help shows the variable's effect, and the recordings were made without it.
+    delete this.env.NO_COLOR;
     // A script may change such a file only with the flag.
     const result = super.type(
       line.replace(/^export KUBECONFIG=([^:;]+); kubectl config/, 'kubectl --kubeconfig $1 config'),

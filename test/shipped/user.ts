@@ -12,7 +12,7 @@ const preload = pathToFileURL(join(import.meta.dirname, 'clock.mjs')).href;
 export class ShippedUser {
   private readonly home = mkdtempSync(join(tmpdir(), 'shipped-'));
   readonly cwd = join(this.home, 'work');
-  private readonly env: NodeJS.ProcessEnv;
+  protected readonly env: NodeJS.ProcessEnv;
   /** Approximate duration of a real command in milliseconds. */
   protected commandTime = 150;
 
