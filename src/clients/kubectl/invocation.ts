@@ -47,7 +47,8 @@ function listArgumentTargets(command: string, { args, argsLenAtDash, flags }: Pa
   const created = createdKinds[verb];
   if (created) return [{ kind: created, name: flags.string('name') || targets[0]?.name }];
 
-  return targets.length === 0 && type !== undefined ? [{ kind: type }] : targets;
+  const listed: ObjectTarget[] = targets.length === 0 && type !== undefined ? [{ kind: type }] : targets;
+  return listed.flatMap((target) => target.kind.split(',').map((kind) => ({ ...target, kind })));
 }
 
 function findContextNamespace({ flags }: ParsedKubectlArguments, environment: KubectlEnvironment): string | undefined {
