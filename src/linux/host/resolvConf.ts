@@ -21,4 +21,4 @@ export function parseResolvConf(text = ''): ResolverConfig {
 }
 
 export const findLoopbackServer = (text: string | undefined): string | undefined =>
-  parseResolvConf(text).servers.find((server) => server.startsWith('127.'));
+  parseResolvConf(text).servers.find((server) => server.startsWith('127.') || server === '::1');

@@ -50,6 +50,11 @@ repair: |
   ssh __NODE__ sudo systemctl restart kubelet
 wrong:
   - ssh __NODE__ 'sudo sed -i s,/run/resolvconf/,/etc/, /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet'
+  - |
+    ssh __NODE__ "sudo sed -i 's,/run/resolvconf/resolv.conf,\"\",' /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet"
+  - |
+    ssh __NODE__ 'echo nameserver ::1 | sudo tee /etc/pods.conf'
+    ssh __NODE__ 'sudo sed -i s,/run/resolvconf/resolv.conf,/etc/pods.conf, /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet'
 candidates:
   delete-line:
     wrong: The default is /etc/resolv.conf, whose loopback address makes CoreDNS forward queries to itself.

@@ -83,6 +83,8 @@ const resolverRules: SettingRules = {
   'gives Pods a DNS server that they can reach'(settings) {
     const config = yamlOf(settings, 'config');
     const path = settings.flags.get('resolv-conf') ?? (config && (config.resolvConf ?? '/etc/resolv.conf'));
+    if (path === '') return 'resolvConf is empty, so Pods with the DNS settings of the node get 127.0.0.1';
+
     const text = path ? settings.read(String(path)) : undefined;
     const server = text === undefined ? undefined : findLoopbackServer(text);
     return server !== undefined && `its resolver file ${path} leads to the loopback address ${server}`;
