@@ -112,6 +112,7 @@ export const sharedChunks = {
     'src/app/store/format14/',
     'src/app/store/format15/',
     'src/app/store/format16/',
+    'src/app/store/format17/',
   ],
   /** Switching clusters, which kubectl does only to repair the lab home of an earlier release. */
   switching: ['src/app/cluster/switch.ts'],

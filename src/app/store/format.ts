@@ -1,7 +1,7 @@
 // The save format version. To change the format, increment it here and add a step to migrations.ts.
 
 /** The format that this version writes. */
-export const currentSaveFormat = 16;
+export const currentSaveFormat = 17;
 export const oldestSaveFormat = 1;
 
 /**

@@ -12,6 +12,7 @@ import { oldestSaveFormat, type SaveOrigin } from './format.ts';
 import { listMigrationsToFormat14 } from './format14/index.ts';
 import { listMigrationsToFormat15 } from './format15/index.ts';
 import { listMigrationsToFormat16 } from './format16/index.ts';
+import { listMigrationsToFormat17 } from './format17/index.ts';
 import type { Migration, SavedKinds } from './savedKinds.ts';
 import { keepRulesOfTask, readRecordedTask } from './savedTask.ts';
 
@@ -57,6 +58,7 @@ export const migrationSteps = (): readonly (Migration | readonly Migration[])[] 
   listMigrationsToFormat14(),
   listMigrationsToFormat15(),
   listMigrationsToFormat16(),
+  listMigrationsToFormat17(),
 ];
 
 export const migrateSaved = <Kind extends keyof SavedKinds>(

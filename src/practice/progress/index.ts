@@ -13,7 +13,7 @@ export {
 } from './examRecord.ts';
 export { failedLabs } from './failed.ts';
 export { upgradeProgressToFormat14 } from './migrations/format14.ts';
-export { upgradeProgressToFormat16 } from './migrations/format16.ts';
+export { upgradeProgressToFormat17 } from './migrations/format17.ts';
 export { upgradeLegacyProgress } from './migrations/index.ts';
 export { classifyMistakes, divideCostOfLimit, sumPointsLostTo } from './mistakes.ts';
 export {

@@ -8,13 +8,13 @@ import {
   type UserProgress,
   upgradeLegacyProgress,
   upgradeProgressToFormat14,
-  upgradeProgressToFormat16,
+  upgradeProgressToFormat17,
   validateProgress,
 } from '../progress/index.ts';
 import { SessionError } from './sessionStore.ts';
 
-/** Export formats 4, 13 and 15 correspond to save formats 6, 14 and 16. The others only added optional fields. */
-const exportFormatVersion = 15;
+/** Export formats 4, 13 and 16 correspond to save formats 6, 14 and 17. The others only added optional fields. */
+const exportFormatVersion = 16;
 
 const sortKeys = (value: unknown): UserProgress => JSON.parse(toCanonicalJson(value));
 
@@ -73,6 +73,6 @@ export function parseProgressExport(text: string, name: string): UserProgress {
   let progress: UserProgress = { ...createEmptyProgress(), ...file.progress };
   if (file.format < 4) progress = upgradeLegacyProgress(progress);
   if (file.format < 13) progress = upgradeProgressToFormat14(progress);
-  if (file.format < 15) progress = upgradeProgressToFormat16(progress);
+  if (file.format < 16) progress = upgradeProgressToFormat17(progress);
   return progress;
 }

@@ -223,7 +223,7 @@ describe('export and import', () => {
     const other = createMemorySessionStore(labs, initialClusterState, () => now);
     const there = new Session(other).progress;
     there.setGoal({ minutes: 60 });
-    expect(JSON.parse(session.progress.exported()).format).toBe(15);
+    expect(JSON.parse(session.progress.exported()).format).toBe(16);
     there.imported(session.progress.exported(), 'p.json');
     expect(other.readProgress()).toEqual({ ...store.readProgress(), goal: { examDate: '2026-04-01', minutes: 60 } });
   });
@@ -320,8 +320,8 @@ describe('export and import', () => {
     ],
     [
       'of a later version',
-      (text) => text.replace('"format": 15', '"format": 16'),
-      'Cannot import p.json: it was exported by a newer version of cka-lab (format 16; this version supports formats 1 to 15).',
+      (text) => text.replace('"format": 16', '"format": 17'),
+      'Cannot import p.json: it was exported by a newer version of cka-lab (format 17; this version supports formats 1 to 16).',
     ],
   ])('rejects a file that was %s with a one-line error', (_, change, line) => {
     recordAttempts(attempt('ts-1', 3));

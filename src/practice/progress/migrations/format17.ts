@@ -1,7 +1,7 @@
-// Upgrades the progress to save format 16 and export format 15. A conversion in this list applies to both.
+// Upgrades the progress to save format 17 and export format 16. A conversion in this list applies to both.
 import type { UserProgress } from '../progress.ts';
 
 const conversions: readonly ((progress: UserProgress) => UserProgress)[] = [];
 
-export const upgradeProgressToFormat16 = (saved: UserProgress): UserProgress =>
+export const upgradeProgressToFormat17 = (saved: UserProgress): UserProgress =>
   conversions.reduce((progress, convert) => convert(progress), saved);
