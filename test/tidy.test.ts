@@ -160,7 +160,7 @@ const bannedNames = new Set([
   'fetch',
   'console',
 ]);
-const bannedCalls = new Set(['Date.now', 'Math.random', 'Date()', 'Temporal.Now']);
+const bannedCalls = new Set(['Date.now', 'Math.random', 'Date()']);
 
 /** Whether the node compares or formats in the user's locale, because it names none. */
 function usesDefaultLocale({ type, callee, arguments: args }: Node): boolean {
@@ -213,6 +213,15 @@ it('the core uses no timers, promises, wall clock, randomness or process', () =>
         (node) =>
           `${source.path}:${lineOf(source, node.start)} ${source.text.slice(node.start, node.end).slice(0, 40)}`,
       ),
+  );
+  expect(wrong).toEqual([]);
+});
+
+it('no code uses Temporal, which a build of Node.js with the ICU of the system lacks', () => {
+  const wrong = sources.flatMap((source) =>
+    source.nodes
+      .filter(({ name }) => name === 'Temporal')
+      .map((node) => `${source.path}:${lineOf(source, node.start)}`),
   );
   expect(wrong).toEqual([]);
 });

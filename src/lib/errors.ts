@@ -28,17 +28,32 @@ export function withErrorPrefix<T>(
   }
 }
 
-/** Returns the result of a function, or the fallback if it throws. */
+/**
+ * Whether the engine threw an error because the code is wrong, as for a global or a method that does not exist. Node.js
+ * also rejects bad input with a TypeError, but gives it a code.
+ */
+const isDefect = (thrown: unknown): boolean =>
+  thrown instanceof ReferenceError || (thrown instanceof TypeError && errorCode(thrown) === undefined);
+
+/** Returns the result of a function, or the fallback if it fails. A defect is thrown, so that it is no wrong answer. */
 export function tryOr<T, Fallback = T>(run: () => T, fallback: Fallback): T | Fallback {
   try {
     return run();
-  } catch {
+  } catch (error) {
+    if (isDefect(error)) throw error;
     return fallback;
   }
 }
 
-/** Runs a best-effort action. Returns undefined if it throws. */
-export const ignoreErrors = <Result>(action: () => Result): Result | undefined => tryOr(action, undefined);
+/** Runs a best-effort action, and returns undefined if it fails. A damaged file of any shape can cause a TypeError. */
+export function ignoreErrors<Result>(action: () => Result): Result | undefined {
+  try {
+    return action();
+  } catch (error) {
+    if (error instanceof ReferenceError) throw error;
+    return undefined;
+  }
+}
 
 /** Whether an error is one that the program raises on purpose, as opposed to a bug. */
 export const isExpectedError = (thrown: unknown): thrown is Error =>
@@ -50,6 +65,7 @@ export function findErrorMessage(run: () => unknown): string | undefined {
     run();
     return undefined;
   } catch (error) {
+    if (isDefect(error)) throw error;
     return errorMessage(error);
   }
 }

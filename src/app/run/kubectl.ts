@@ -24,6 +24,7 @@ import { endLocalCommand, formatLocalCommand, recordEnvironment, recordWaits } f
 import { recordStep, trackSandboxRequests } from '../store/attempts/stepRecorder.ts';
 import { maxFailureOutput, recordOutcome, recordWaiting } from '../store/lastFailure.ts';
 import { currentAccount, labHome, userHomeDirectory } from '../system/home.ts';
+import { localTimeZone } from '../system/localTime.ts';
 import { createAdvanceReporter, reportInternalErrors } from '../system/report.ts';
 import { brokenPipeExitStatus, isStderrTerminal, isStdoutTerminal } from '../system/stdio.ts';
 import { explainPowerShellChanges, restoreGitBashPaths } from '../system/windowsShells.ts';
@@ -132,10 +133,7 @@ function createUserEnvironment(lease: LabLease, isCompletion: boolean): KubectlE
     },
 
     fetch: (address) => fetchFromLoopback(address) ?? download(address),
-    // Computed lazily, because it is expensive and few commands need it.
-    get zone() {
-      return Temporal.Now.timeZoneId();
-    },
+    zone: localTimeZone,
     keepsDiscovery: 'whole',
     servedSince: (from) => awakeBetween(lease.cluster.state.sim, from, lease.cluster.now),
     now: () => lease.cluster.now,

@@ -1,4 +1,5 @@
 // Dates and times in the user's time zone.
+import type { LocalTimeZone } from '#lib/go/timeZone.ts';
 
 /** Shifts an instant so that its UTC fields are those of the local time. */
 const toLocal = (at: number): Date => new Date(at - new Date(at).getTimezoneOffset() * 60_000);
@@ -11,3 +12,8 @@ export const formatLocalDate = (at: number): string => toLocal(at).toISOString()
 
 /** `YYYY-MM-DD HH:MM` */
 export const formatLocalTime = (at: number): string => toLocal(at).toISOString().slice(0, 16).replace('T', ' ');
+
+export const localTimeZone: LocalTimeZone = {
+  getOffsetMinutes: (at) => Math.trunc(-new Date(at).getTimezoneOffset()),
+  getName: () => new Intl.DateTimeFormat().resolvedOptions().timeZone,
+};

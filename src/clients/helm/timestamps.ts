@@ -2,7 +2,7 @@
 
 import { fnv32a } from '#kubernetes/apimachinery/index.ts';
 import { shortDayNames, shortMonthNames } from '#lib/formats/calendar.ts';
-import { timeZoneAbbreviation, wallTime } from '#lib/go/timeZone.ts';
+import { type TimeZone, timeZoneAbbreviation, wallTime } from '#lib/go/timeZone.ts';
 import type { KubectlEnvironment } from './call.ts';
 
 /**
@@ -36,7 +36,7 @@ export function formatAnsic(text: string): string {
 }
 
 /** Formats a timestamp like Go's Time.String: `2026-12-18 23:17:30.839275923 +0000 UTC`. */
-export function formatGoTime(text: string, zone?: string): string {
+export function formatGoTime(text: string, zone?: TimeZone): string {
   const { date, time, fraction, offset } = parseTimestampParts(text);
   const plain = offset.replace(':', '');
   const isLocal = wallTime(Date.parse(text), zone).offset === offset;

@@ -2,6 +2,7 @@
 
 import type { Transport } from '#kubernetes/client/index.ts';
 import type { EffectLog, ObjectTarget, PatchAttempt } from '#lib/effects.ts';
+import type { TimeZone } from '#lib/go/timeZone.ts';
 import type { Download } from '#lib/wire/index.ts';
 import { baselineRelease, type Release, releaseOf } from '#releases/index.ts';
 
@@ -98,7 +99,7 @@ export interface KubectlEnvironment {
   /** Returns how long the server has been running since `from`. Defaults to the full elapsed time. */
   servedSince?(from: number): number;
   /** The time zone for formatting times, such as `Europe/Berlin`. Defaults to UTC. */
-  readonly zone?: string | undefined;
+  readonly zone?: TimeZone | undefined;
   /** The current simulated time. */
   now(): number;
 }

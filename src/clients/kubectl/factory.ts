@@ -103,7 +103,7 @@ class LazyFactory implements KubectlFactory {
         transport.certificate(),
         { name: host.replace(/:\d*$/, ''), ...trust },
         environment.now(),
-        () => environment.zone,
+        environment.zone,
       );
     if (reason) throw new Unreachable(host, `tls: failed to verify certificate: ${reason}`);
   }

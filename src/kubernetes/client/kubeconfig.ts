@@ -1,5 +1,5 @@
 // Writes and reads the minimal kubeconfigs that components use: one cluster, one user and one context.
-import { tryOr } from '#lib/errors.ts';
+import { ignoreErrors } from '#lib/errors.ts';
 import { encodeBase64 } from '#lib/formats/base64.ts';
 import type { Json } from '#lib/json.ts';
 import { memoizeByText } from '#lib/memoize.ts';
@@ -99,7 +99,7 @@ export function loadCurrentContext(
   path: string | undefined,
   read: (path: string) => string | undefined,
 ): ResolvedKubeconfig | undefined {
-  return tryOr(() => (path === undefined ? undefined : currentIn(read(path) ?? '', read)), undefined);
+  return path === undefined ? undefined : ignoreErrors(() => currentIn(read(path) ?? '', read));
 }
 
 /** Returns the credential that a kubeconfig's user presents. A certificate takes precedence over a token. */

@@ -2,6 +2,7 @@
 
 import { tryOr } from '../errors.ts';
 import { padTwoDigits } from '../formats/calendar.ts';
+import { memoizeByText } from '../memoize.ts';
 
 export interface WallTime {
   /** `2026-11-21T02:31:40.123`, without a zone. */
@@ -10,19 +11,32 @@ export interface WallTime {
   offset: string;
 }
 
-const inZone = (at: number, zone: string): Temporal.ZonedDateTime | undefined =>
-  tryOr(() => Temporal.Instant.fromEpochMilliseconds(Math.floor(at)).toZonedDateTimeISO(zone), undefined);
+/** The zone of the user's computer. Its offset is cheap to get, but its name loads Intl's formatter, which is slow. */
+export interface LocalTimeZone {
+  getOffsetMinutes(at: number): number;
+  getName(): string;
+}
+
+/** A name, such as `Europe/Berlin`, or the user's own zone. */
+export type TimeZone = string | LocalTimeZone;
+
+/** Creating a formatter is slow, and a cron schedule needs many offsets. Undefined for an unknown zone. */
+const getOffsetFormat = memoizeByText((timeZone: string) =>
+  tryOr(() => new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' }), undefined),
+);
 
 /** Returns the UTC offset in minutes. An unknown zone counts as UTC, as in Go. */
-export const utcOffsetMinutes = (at: number, zone: string): number =>
-  Math.trunc((inZone(at, zone)?.offsetNanoseconds ?? 0) / 60e9);
+export function utcOffsetMinutes(at: number, zone: TimeZone): number {
+  if (typeof zone !== 'string') return zone.getOffsetMinutes(at);
+  if (zone === 'UTC' || zone === '') return 0;
 
-/** Whether the zone database has this name. Unlike Temporal, Go is case-sensitive, takes no offset, and has `Factory`. */
-export const isTimeZone = (name: string): boolean =>
-  name === 'Factory' || (/^[A-Z]/.test(name) && inZone(0, name)?.timeZoneId === name);
+  const text = tryOr(() => getOffsetFormat(zone)?.format(at), undefined) ?? '';
+  const [, sign, hours = 0, minutes = 0] = /GMT([+-])(\d\d):(\d\d)/.exec(text) ?? [];
+  return (Number(hours) * 60 + Number(minutes)) * (sign === '-' ? -1 : 1);
+}
 
-export function wallTime(at: number, zone = 'UTC'): WallTime {
-  const ahead = zone === 'UTC' || zone === '' ? 0 : utcOffsetMinutes(at, zone);
+export function wallTime(at: number, zone: TimeZone = 'UTC'): WallTime {
+  const ahead = utcOffsetMinutes(at, zone);
   const size = Math.abs(ahead);
   return {
     iso: new Date(at + ahead * 60_000).toISOString().slice(0, -1),
@@ -31,7 +45,7 @@ export function wallTime(at: number, zone = 'UTC'): WallTime {
 }
 
 /** Formats a time in RFC 3339 as Go does: `2026-11-21T02:31:40+01:00`, or with `Z` in UTC. */
-export function formatRfc3339InZone(at: number, zone?: string): string {
+export function formatRfc3339InZone(at: number, zone?: TimeZone): string {
   const { iso, offset } = wallTime(at, zone);
   return `${iso.slice(0, 19)}${offset === '+00:00' ? 'Z' : offset}`;
 }
@@ -63,12 +77,13 @@ const european: Readonly<Record<string, string>> = Object.fromEntries(
  * Returns the zone abbreviation, such as `CET`, or an offset such as `+03` if there is none. Throws for an unknown
  * zone.
  */
-export function timeZoneAbbreviation(at: number, zone = 'UTC'): string {
+export function timeZoneAbbreviation(at: number, zone: TimeZone = 'UTC'): string {
+  const name = typeof zone === 'string' ? zone : zone.getName();
   const short =
-    new Intl.DateTimeFormat('en-US', { timeZone: zone || 'UTC', timeZoneName: 'short' })
+    new Intl.DateTimeFormat('en-US', { timeZone: name || 'UTC', timeZoneName: 'short' })
       .formatToParts(at)
       .find(({ type }) => type === 'timeZoneName')?.value ?? '';
   if (!/^GMT[-+]/.test(short)) return short;
   const { offset } = wallTime(at, zone);
-  return european[`${zone} ${offset}`] ?? offset.replace(':', '').replace(/00$/, '');
+  return european[`${name} ${offset}`] ?? offset.replace(':', '').replace(/00$/, '');
 }

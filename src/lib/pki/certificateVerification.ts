@@ -2,7 +2,7 @@
 import { tryOr } from '../errors.ts';
 import { parseIpAddress } from '../formats/ip.ts';
 import { goQuote } from '../go/goFormat.ts';
-import { formatRfc3339InZone } from '../go/timeZone.ts';
+import { formatRfc3339InZone, type TimeZone } from '../go/timeZone.ts';
 import { parseTime } from '../json.ts';
 import { type Certificate, hasIssuerName, isSignedByCa, parseCertificate } from './x509.ts';
 
@@ -17,25 +17,19 @@ export interface TlsVerifyOptions {
 export const splitPemCertificates = (text: string): string[] =>
   text.match(/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g) ?? [];
 
-function findValidityError(
-  { notBefore, notAfter }: Certificate,
-  now: number,
-  zone: () => string | undefined,
-): string | undefined {
+function findValidityError({ notBefore, notAfter }: Certificate, now: number, zone?: TimeZone): string | undefined {
   const side =
     now < parseTime(notBefore) ? `before ${notBefore}` : now > parseTime(notAfter) ? `after ${notAfter}` : undefined;
   return (
     side &&
-    `x509: certificate has expired or is not yet valid: current time ${formatRfc3339InZone(now, zone())} is ${side}`
+    `x509: certificate has expired or is not yet valid: current time ${formatRfc3339InZone(now, zone)} is ${side}`
   );
 }
 
 /** Go's error if a PEM certificate had expired at a time. One that cannot be parsed fails the signature check instead. */
 export function findExpiryError(pem: string, at: number): string | undefined {
   const certificate = tryOr(() => parseCertificate(pem), undefined);
-  return certificate && at > parseTime(certificate.notAfter)
-    ? findValidityError(certificate, at, () => undefined)
-    : undefined;
+  return certificate && at > parseTime(certificate.notAfter) ? findValidityError(certificate, at) : undefined;
 }
 
 const matchesHostname = (pattern: string, name: string): boolean =>
@@ -83,15 +77,12 @@ function findAuthorityError(served: Certificate, authorities: string): string | 
 export const findSignatureError = (certificate: string, authorities: string): string | undefined =>
   findAuthorityError(parseCertificate(certificate), authorities);
 
-/**
- * Returns the verification error for a server certificate, or undefined if it is trusted. `zone` is a callback because
- * looking up the user's time zone is slow and rarely needed.
- */
+/** Returns the verification error for a server certificate, or undefined if it is trusted. */
 export function findServerCertificateError(
   certificatePem: string,
   { authorities, name }: TlsVerifyOptions,
   now: number,
-  zone: () => string | undefined = () => undefined,
+  zone?: TimeZone,
 ): string | undefined {
   const served = parseCertificate(certificatePem);
   return (

@@ -1,5 +1,5 @@
 // timedatectl: shows a host's time, time zone and NTP status.
-import { isTimeZone } from '#lib/go/timeZone.ts';
+import { isTimeZone } from '#lib/go/timeZoneNames.ts';
 import { getOwn } from '#lib/json.ts';
 import { type CommandCall, dateText, defineSyncTool, reportUnsimulated, type ToolOptions } from '#linux/shell/index.ts';
 import { type HostMachine, machineOf } from './commandEnvironment.ts';

@@ -1,5 +1,7 @@
 // Renders a chart with the user's values into manifests, hooks, notes and CRDs.
+
 import { errorMessage } from '#lib/errors.ts';
+import type { TimeZone } from '#lib/go/timeZone.ts';
 import { seededBytes } from '#lib/sim/index.ts';
 import { chartFileText, chartFullPath, crdsOf, type HelmLogger } from '../chart/chart.ts';
 import { processDependencies } from '../chart/dependencies.ts';
@@ -23,7 +25,7 @@ export interface ChartRenderOptions {
   log: HelmLogger;
   now(): number;
   /** The time zone in which dates are formatted. */
-  zone?: string | undefined;
+  zone?: TimeZone | undefined;
   skipsSchema?: boolean;
   /** Whether to include the notes of subcharts. */
   hasSubNotes?: boolean;

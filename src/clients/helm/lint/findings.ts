@@ -1,5 +1,6 @@
 // Collects the findings of `helm lint` in the order in which they are reported.
 
+import type { TimeZone } from '#lib/go/timeZone.ts';
 import type { Release } from '#releases/index.ts';
 import type { KubectlFileSystem } from '../call.ts';
 import type { HelmLogger } from '../chart/chart.ts';
@@ -20,7 +21,7 @@ export interface LintOptions {
   files: KubectlFileSystem;
   cwd: string;
   now(): number;
-  zone?: string | undefined;
+  zone?: TimeZone | undefined;
   log: HelmLogger;
   namespace: string;
   skipsSchema: boolean;

@@ -1,5 +1,6 @@
 // The interface of a `kubectl describe` describer and its read access to the cluster.
 
+import type { TimeZone } from '#lib/go/timeZone.ts';
 import type { Release } from '#releases/index.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import type { ObjectOf, ResourceName } from '../types.ts';
@@ -29,7 +30,7 @@ export interface DescribeContext {
   readonly now: number;
   readonly showEvents: boolean;
   /** The time zone for timestamps, such as `Europe/Berlin`. Defaults to UTC. */
-  readonly zone?: string | undefined;
+  readonly zone?: TimeZone | undefined;
 }
 
 /** Selects Events by their involvedObject. Without a kind, it matches any kind. */

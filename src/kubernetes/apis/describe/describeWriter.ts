@@ -1,7 +1,7 @@
 // The output writer for `kubectl describe`: collects indented lines of tab-separated cells and aligns them on flush.
 import { shortDayNames, shortMonthNames } from '#lib/formats/calendar.ts';
 import { describeOptions, TabWriter } from '#lib/go/tabwriter.ts';
-import { wallTime } from '#lib/go/timeZone.ts';
+import { type TimeZone, wallTime } from '#lib/go/timeZone.ts';
 import { parseTime } from '#lib/json.ts';
 import type { Release } from '#releases/index.ts';
 
@@ -34,7 +34,7 @@ export class DescribeWriter {
     /** The release of kubectl, which determines the layout. */
     readonly release: Release,
     /** The time zone for timestamps. */
-    private readonly zone?: string,
+    private readonly zone?: TimeZone,
     private readonly page = new AlignedOutput(),
     /** Prefix for every write, not only at the start of a line, as kubectl does for content nested in a volume. */
     private readonly margin = '',

@@ -3,7 +3,7 @@ import { tryOr } from '#lib/errors.ts';
 import { formatGoDuration, parseGoDuration } from '#lib/go/duration.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { type GoFunction, goIntegerOf } from '#lib/go/goValues.ts';
-import { isTimeZone } from '#lib/go/timeZone.ts';
+import { isTimeZone } from '#lib/go/timeZoneNames.ts';
 import type { Json } from '#lib/json.ts';
 import type { TemplateFunctionDeps } from '../templateFunctionDeps.ts';
 import { formatGoTimeLayout, type GoTime, goTime, isTime, parseGoTimeLayout } from './goTime.ts';

@@ -3,13 +3,13 @@
 import { dayNames, monthNames, padTwoDigits } from '#lib/formats/calendar.ts';
 import { goFunction } from '#lib/go/goFunctions.ts';
 import { GoInt, type GoType, taggedGoTypeOf, withGoType } from '#lib/go/goValues.ts';
-import { timeZoneAbbreviation, utcOffsetMinutes, wallTime } from '#lib/go/timeZone.ts';
+import { type TimeZone, timeZoneAbbreviation, utcOffsetMinutes, wallTime } from '#lib/go/timeZone.ts';
 import { escapeRegExp } from '#lib/strings.ts';
 
 export interface GoTime {
   /** Milliseconds since the Unix epoch. */
   at: number;
-  zone: string;
+  zone: TimeZone;
 }
 
 const hour12 = (hour: number): number => hour % 12 || 12;
@@ -110,7 +110,7 @@ function parseOffsetMs(text: string): number {
  * Parses a time with a Go layout. Omitted fields default to those of the zero time (January 1 of year 1). Throws if the
  * string does not match.
  */
-export function parseGoTimeLayout(layout: string, text: string, zone: string): GoTime {
+export function parseGoTimeLayout(layout: string, text: string, zone: TimeZone): GoTime {
   const kinds: string[] = [];
   let form = '';
   let end = 0;
@@ -173,6 +173,6 @@ const timeType: GoType = {
   },
 };
 
-export const goTime = (at: number, zone: string): GoTime => withGoType({ at, zone }, timeType);
+export const goTime = (at: number, zone: TimeZone): GoTime => withGoType({ at, zone }, timeType);
 export const isTime = (value: unknown): value is GoTime =>
   typeof value === 'object' && value !== null && taggedGoTypeOf(value) === timeType;

@@ -1,6 +1,6 @@
 // CronJob: creates Jobs on a schedule.
 
-import { isTimeZone } from '#lib/go/timeZone.ts';
+import { isTimeZone } from '#lib/go/timeZoneNames.ts';
 import type { Json } from '#lib/json.ts';
 import {
   type FieldError,
