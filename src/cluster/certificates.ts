@@ -2,7 +2,8 @@
 // that contains them.
 import { tryOr } from '#lib/errors.ts';
 import { mapValues, parseTime } from '#lib/json.ts';
-import { parseCertificate } from '#lib/pki/x509.ts';
+import { memoizeByText } from '#lib/memoize.ts';
+import { isSignedByCa, issueCertificate, parseCertificate } from '#lib/pki/x509.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { HostState } from '#linux/host/index.ts';
 import { createProfilePki, type Pki } from './profiles/index.ts';
@@ -10,23 +11,48 @@ import { commandLineFor } from './profiles/programs.ts';
 import { findSelfSignedCertificate } from './selfSignedCertificate.ts';
 import { allMachines, type ClusterState } from './state.ts';
 
+type PkiState = Pick<ClusterState, 'pki'> & { hosts: readonly HostState[] };
+
+function readPkiFile({ hosts, pki }: PkiState, name: string): string {
+  const path = `/etc/kubernetes/pki/${name}`;
+  return hosts.map(({ files }) => files[path]?.text).find((text) => text !== undefined) ?? (pki.files[path] as string);
+}
+
 /**
  * Returns the files named by --tls-cert-file and --tls-private-key-file, what the API server generates without
  * them, or the files at the default paths if it is not running.
  */
-export function servingCertAndKey({ hosts, pki }: Pick<ClusterState, 'pki'> & { hosts: readonly HostState[] }): {
+export function servingCertAndKey({ hosts, pki }: PkiState): {
   cert: string;
   key: string;
 } {
   const generated = findSelfSignedCertificate(hosts);
   if (generated) return generated;
   const flags = commandLineFor('kube-apiserver', hosts);
-  const readDefault = (path: string): string =>
-    hosts.map(({ files }) => files[path]?.text).find((text) => text !== undefined) ?? (pki.files[path] as string);
   return {
-    cert: flags.file('tls-cert-file') ?? readDefault('/etc/kubernetes/pki/apiserver.crt'),
-    key: flags.file('tls-private-key-file') ?? readDefault('/etc/kubernetes/pki/apiserver.key'),
+    cert: flags.file('tls-cert-file') ?? readPkiFile({ hosts, pki }, 'apiserver.crt'),
+    key: flags.file('tls-private-key-file') ?? readPkiFile({ hosts, pki }, 'apiserver.key'),
   };
+}
+
+const reissueWithName = memoizeByText((pem: string, name: string, ca: string, signKey: string): string => {
+  const certificate = parseCertificate(pem);
+  if (!isSignedByCa(certificate, ca)) return pem;
+
+  return issueCertificate({
+    ...certificate,
+    notBefore: parseTime(certificate.notBefore),
+    notAfter: parseTime(certificate.notAfter),
+    dnsNames: [...certificate.dnsNames, name],
+    usages: ['digital signature', 'key encipherment', 'server auth'],
+    signKey,
+  });
+});
+
+/** Returns the serving certificate with one more DNS name. One that is damaged or from another CA is returned unchanged. */
+export function addServingCertificateName(state: PkiState, name: string): string {
+  const { cert } = servingCertAndKey(state);
+  return tryOr(() => reissueWithName(cert, name, readPkiFile(state, 'ca.crt'), readPkiFile(state, 'ca.key')), cert);
 }
 
 export const isServingCertificateExpired = (state: ClusterState): boolean =>

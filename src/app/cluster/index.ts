@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { connectToApiServer } from '#cluster/connect.ts';
 import { stampHomeFiles } from '#cluster/homeFiles.ts';
 import { Cluster, type ClusterOptions, type ClusterState, profileNames } from '#cluster/index.ts';
+import { getSecretNameCertificate, isSecretName } from '#cluster/secretServerName.ts';
 import { selectedReleaseOf } from '#cluster/state.ts';
 import { ConnectionRefusedError, type Transport } from '#kubernetes/client/index.ts';
 import { runHostProgram } from '#practice/terminal/commandEnvironment.ts';
@@ -109,6 +110,18 @@ function canonicalOrigin(directory: string, origin: string): string {
   return existsSync(note) && readFileSync(note, 'utf8') === port ? 'https://127.0.0.1:6443' : origin;
 }
 
+/** Accepts the server name in the kubeconfig of `cka-lab serve`. */
+function connectAsServed(cluster: Cluster, origin: string): Transport | undefined {
+  const transport = connectToApiServer(cluster, origin);
+  const certificate = transport?.certificate;
+  if (!certificate) return transport;
+
+  return {
+    ...transport,
+    certificate: (name = '') => (isSecretName(name) ? getSecretNameCertificate(cluster.state) : certificate()),
+  };
+}
+
 /**
  * Like `connect`, but for commands that wait. It reconnects on each request, because the lease's cluster may be a
  * different object after a wait.
@@ -116,7 +129,7 @@ function canonicalOrigin(directory: string, origin: string): string {
 export function connectThroughLease(lease: LabLease): (origin: string) => Transport | undefined {
   return (address) => {
     const origin = canonicalOrigin(lease.directory, address);
-    const transport = connectToApiServer(lease.cluster, origin);
+    const transport = connectAsServed(lease.cluster, origin);
     if (!transport) return undefined;
     return {
       ...transport,
@@ -130,7 +143,7 @@ export function connectThroughLease(lease: LabLease): (origin: string) => Transp
 export const connectToCopy =
   (directory: string, copy: Cluster) =>
   (address: string): Transport | undefined =>
-    connectToApiServer(copy, canonicalOrigin(directory, address));
+    connectAsServed(copy, canonicalOrigin(directory, address));
 
 function connectOrThrow(lease: LabLease, origin: string): Transport {
   const transport = connectToApiServer(lease.cluster, origin);

@@ -1,11 +1,14 @@
 // Serves the API over TLS on a loopback port, with the certificate from the cluster's CA that is on the API server's
 // host.
+import { randomBytes } from 'node:crypto';
 import { createServer, type Server } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import type { TLSSocket } from 'node:tls';
 import { servingCertAndKey } from '#cluster/certificates.ts';
 import type { Cluster } from '#cluster/index.ts';
-import { isClientAdmitted } from '../system/clientAccount.ts';
+import { getSecretNameCertificate, toSecretName } from '#cluster/secretServerName.ts';
+import { canIdentifyClients, isClientAdmitted } from '../system/clientAccount.ts';
 import { warn } from '../system/report.ts';
 import { hardenServer } from './harden.ts';
 import { handleHttpRequest } from './http/handler.ts';
@@ -15,6 +18,9 @@ import { type ClusterLeaseHolder, ClusterTurnQueue } from './turnQueue.ts';
 import { handleUpgrade } from './websocket/upgrade.ts';
 
 const loopback = '127.0.0.1';
+
+const otherAccount = 'from another account. Run the client and `cka-lab serve` as the same user.';
+const otherKubeconfig = "without this server's `tls-server-name`. Use the kubeconfig that it has written.";
 
 interface TlsOptions {
   cert: string;
@@ -26,10 +32,10 @@ interface TlsOptions {
   ca: [];
 }
 
-const tlsOptionsOf = ({ state }: Cluster): TlsOptions => ({ ...servingCertAndKey(state), ca: [] });
-
 export interface HttpsServerHandle {
   port: number;
+  /** Set if a client must send this server name. */
+  secretName: string | undefined;
   close(): Promise<void>;
 }
 
@@ -41,6 +47,7 @@ class HttpsListener {
   private opening: Promise<void> | undefined;
   private isClosed = false;
   private hasRefused = false;
+  private secretName: string | undefined;
 
   constructor(
     holder: ClusterLeaseHolder,
@@ -52,20 +59,27 @@ class HttpsListener {
 
   async start(): Promise<HttpsServerHandle> {
     try {
-      await this.open(await this.turns.enqueue(tlsOptionsOf));
+      await this.open(await this.turns.enqueue(this.tlsOptionsOf));
+      if (this.secretName) this.show(await this.turns.enqueue(this.tlsOptionsOf));
     } catch (error) {
       this.turns.close();
       throw error;
     }
     this.turns.observe((cluster) => this.reconcile(cluster), false);
-    return { port: this.port, close: () => this.close() };
+    return { port: this.port, secretName: this.secretName, close: () => this.close() };
   }
+
+  private readonly tlsOptionsOf = ({ state }: Cluster): TlsOptions => ({
+    ...servingCertAndKey(state),
+    ...(this.secretName && { cert: getSecretNameCertificate(state) }),
+    ca: [],
+  });
 
   /** Stops listening while no API server runs. A changed certificate is used from the next connection on. */
   private reconcile(cluster: Cluster): (() => void) | undefined {
     const isUp = cluster.transport !== undefined;
     if (!isUp) return this.server ? () => this.stopListening() : undefined;
-    const identity = tlsOptionsOf(cluster);
+    const identity = this.tlsOptionsOf(cluster);
     if (!this.server && !this.opening) return () => void this.open(identity).catch(() => {});
     if (this.server && this.identity?.cert !== identity.cert) return () => this.show(identity);
     return undefined;
@@ -90,13 +104,17 @@ class HttpsListener {
       server.on('request', (incoming, response) => void handleHttpRequest(serverContext, incoming, response));
       server.on('upgrade', (incoming, socket: Duplex, head) => handleUpgrade(serverContext, incoming, socket, head));
       server.on('connection', (socket: Socket) =>
-        isClientAdmitted(socket) ? this.remember(socket) : this.refuse(socket),
+        isClientAdmitted(socket) ? this.remember(socket) : this.refuse(socket, otherAccount),
       );
+      server.prependListener('secureConnection', (socket: TLSSocket) => {
+        if (this.secretName && socket.servername !== this.secretName) this.refuse(socket, otherKubeconfig);
+      });
       server.once('error', reject);
       server.listen(this.port, loopback, () => {
         server.off('error', reject);
         server.on('error', () => {});
         this.port = (server.address() as AddressInfo).port;
+        if (!canIdentifyClients(this.port)) this.secretName ??= toSecretName(randomBytes(16).toString('hex'));
         this.server = server;
         this.identity = identity;
         if (this.isClosed) this.stopListening();
@@ -109,10 +127,9 @@ class HttpsListener {
   }
 
   /** The client sees only a reset connection, and retries. */
-  private refuse(socket: Socket): void {
+  private refuse(socket: Socket, reason: string): void {
     socket.destroy();
-    if (!this.hasRefused)
-      warn('refused a connection from another account. Run the client and `cka-lab serve` as the same user.');
+    if (!this.hasRefused) warn(`refused a connection ${reason}`);
     this.hasRefused = true;
   }
 

@@ -3,8 +3,12 @@
 import type { Json } from '#lib/json.ts';
 import { parseYaml, toYaml } from '#lib/yaml/yaml.ts';
 
-export const buildLocalKubeconfig = (adminConf: string, port: number): string =>
-  adminConf.replace(/^(\s*server:\s*).*$/gm, `$1https://127.0.0.1:${port}`);
+export function buildLocalKubeconfig(adminConf: string, port: number, serverName?: string): string {
+  const config = parseYaml(adminConf) as Json;
+  for (const { cluster } of config.clusters ?? [])
+    Object.assign(cluster, { server: `https://127.0.0.1:${port}` }, serverName && { 'tls-server-name': serverName });
+  return toYaml(config);
+}
 
 /** The name of the cluster, user and context entries in a merged kubeconfig. */
 const entryName = 'cka-lab';

@@ -49,6 +49,9 @@ function listSocketsOfPort(table: string, port: number): SocketEntry[] {
 const readSocketTables = (): string =>
   ['tcp', 'tcp6'].map((name) => tryOr(() => readFileSync(`/proc/net/${name}`, 'latin1'), '')).join('\n');
 
+/** Whether the system lists the sockets of a port that is being listened on. macOS, Windows and WSL 1 do not. */
+export const canIdentifyClients = (port: number): boolean => listSocketsOfPort(readSocketTables(), port).length > 0;
+
 /** Whether to serve a TCP connection: its client is the user or root, or is not on this Linux system. */
 export function isClientAdmitted(
   { localAddress, localPort = 0, remoteAddress, remotePort }: Connection,

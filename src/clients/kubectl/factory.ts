@@ -100,7 +100,7 @@ class LazyFactory implements KubectlFactory {
       trust &&
       transport.certificate &&
       findServerCertificateError(
-        transport.certificate(),
+        transport.certificate(trust.name),
         { name: host.replace(/:\d*$/, ''), ...trust },
         environment.now(),
         environment.zone,

@@ -76,7 +76,7 @@ export interface CachedResource {
 /** A connection to an API server. It is synchronous because requests take no simulated time. */
 export interface Transport {
   /** Returns the server's PEM certificate. Not set for clients inside the same cluster. */
-  certificate?(): string;
+  certificate?(serverName?: string): string;
   request(request: ApiRequest): ApiResponse;
   /** Only for clients inside the simulation. Returns the release of the API server. */
   release?(): Release;

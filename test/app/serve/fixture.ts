@@ -69,7 +69,7 @@ export class TestApiServer {
 
   get kubeconfig(): string {
     const conf = this.cluster.state.hosts[0]?.files['/etc/kubernetes/admin.conf']?.text ?? '';
-    return buildLocalKubeconfig(conf, this.port);
+    return buildLocalKubeconfig(conf, this.port, this.served.secretName);
   }
 
   /** Writes the administrator's kubeconfig to a file and returns its path. */
@@ -83,6 +83,7 @@ export class TestApiServer {
     const { ca, files } = this.cluster.state.pki;
     return {
       ca,
+      ...(this.served.secretName && { servername: this.served.secretName }),
       cert: files['/etc/kubernetes/admin.conf.crt'] as string,
       key: files['/etc/kubernetes/admin.conf.key'] as string,
     };
@@ -93,7 +94,7 @@ export class TestApiServer {
     path: string,
     { body, anonymous, headers, ...options }: TestServerRequestOptions = {},
   ): Promise<TestServerResponse> {
-    const { ca, cert, key } = this.tls;
+    const { cert, key, ...trust } = this.tls;
     const typed =
       body !== undefined && !(headers && 'Content-Type' in headers) ? { 'Content-Type': 'application/json' } : {};
     return new Promise((resolve, reject) => {
@@ -103,7 +104,7 @@ export class TestApiServer {
           port: this.port,
           method,
           path,
-          ca,
+          ...trust,
           agent: false,
           ...(anonymous ? {} : { cert, key }),
           headers: { ...typed, ...headers } as Record<string, string>,

@@ -87,9 +87,15 @@ const waitForTerminationSignal = (): Promise<void> =>
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => done());
   });
 
-async function serveUntilSignal(lease: LabLease, port: number, kubeconfig: string | undefined): Promise<void> {
+async function serveUntilSignal(
+  lease: LabLease,
+  { port, secretName }: HttpsServerHandle,
+  kubeconfig: string | undefined,
+): Promise<void> {
   const file = resolve(kubeconfig ?? join(lease.directory, 'serve.kubeconfig'));
-  const labKubeconfig = withLease(lease, () => buildLocalKubeconfig(adminKubeconfig(lease.cluster.state), port));
+  const labKubeconfig = withLease(lease, () =>
+    buildLocalKubeconfig(adminKubeconfig(lease.cluster.state), port, secretName),
+  );
   const write = prepareKubeconfig(file, labKubeconfig, kubeconfig !== undefined);
   if (!write) return;
 
@@ -122,7 +128,7 @@ export const serve: AddCommand = (program) =>
 
       const served = await listen(lease, port);
       try {
-        await serveUntilSignal(lease, served.port, kubeconfig);
+        await serveUntilSignal(lease, served, kubeconfig);
       } finally {
         await served.close();
       }

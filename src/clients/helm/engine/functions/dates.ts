@@ -57,7 +57,7 @@ export function createDateFunctions({ now, zone }: TemplateFunctionDeps): Readon
   const mustModify = goFunction('string time.Time', moved);
   return {
     ago: goFunction('any', (value) => formatGoDuration(Math.round((now() - timeFrom(value).at) / 1000) * 1000)),
-    date: goFunction('string any', (layout, value) => dateIn(layout, value, zone)),
+    date: goFunction('string any', (layout, value) => dateIn(layout, value, 'Local')),
     date_in_zone: goFunction('string any string', dateIn),
     dateInZone: goFunction('string any string', dateIn),
     date_modify: modify,
@@ -77,7 +77,7 @@ export function createDateFunctions({ now, zone }: TemplateFunctionDeps): Readon
       };
       return formatRoundedDuration(toMilliseconds());
     }),
-    htmlDate: goFunction('any', (value) => dateIn('2006-01-02', value, zone)),
+    htmlDate: goFunction('any', (value) => dateIn('2006-01-02', value, 'Local')),
     htmlDateInZone: goFunction('any string', (value, zoneName) => dateIn('2006-01-02', value, zoneName)),
     now: goFunction('', () => goTime(now(), zone)),
     toDate: goFunction(
