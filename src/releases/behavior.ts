@@ -41,6 +41,8 @@ export interface ComponentFeatures {
   readonly storageVersionMigrator: boolean;
   /** The controller manager reconciles a new or changed HorizontalPodAutoscaler at once. */
   readonly hpaSyncsChangesAtOnce: boolean;
+  /** If several HorizontalPodAutoscalers select the same Pods, the message names two of them as examples. */
+  readonly hpaNamesTwoRivals: boolean;
   /** A StatefulSet with the OnDelete strategy also advances `status.currentRevision`. */
   readonly onDeleteCompletesUpdate: boolean;
   /** The scheduler reports the node and the number of victims that preemption found. */

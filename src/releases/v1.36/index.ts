@@ -34,6 +34,7 @@ export const v1_36: Release = {
     dumpsPrivateFiles: false,
     hpaGeneration: false,
     hpaSyncsChangesAtOnce: false,
+    hpaNamesTwoRivals: false,
     hpaScaleToZero: false,
     nodeTableHasArchitecture: true,
     detailedCrdTable: false,

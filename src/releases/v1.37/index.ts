@@ -32,6 +32,7 @@ export const v1_37: Release = {
     dumpsPrivateFiles: true,
     hpaGeneration: true,
     hpaSyncsChangesAtOnce: true,
+    hpaNamesTwoRivals: true,
     hpaScaleToZero: true,
     nodeTableHasArchitecture: true,
     detailedCrdTable: true,

@@ -41,7 +41,9 @@ test('two autoscalers for the same Pods stop, until one is deleted', async () =>
   await type('for name in a b; do kubectl autoscale deployment web --name=$name --max=3; done');
 
   expect(await type(show)).toBe(
-    'AmbiguousSelector: pods by selector app=web are controlled by multiple HPAs: [default/a default/b]\n'.repeat(2),
+    'AmbiguousSelector: pods by selector app=web are controlled by more than one HPA (e.g. [default/a default/b])\n'.repeat(
+      2,
+    ),
   );
   await type('kubectl delete hpa b');
   expect(await type(show)).toMatch(/^ValidMetricFound: .*\n$/);

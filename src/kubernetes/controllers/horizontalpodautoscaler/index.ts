@@ -169,8 +169,11 @@ class HpaSync {
     if (rivals.length === 0) return false;
 
     const selector = formatSelector(fromLabelSelector(target.spec.selector));
-    const keys = [this.hpa, ...rivals].map(keyOf).sort().join(' ');
-    const message = `pods by selector ${selector} are controlled by multiple HPAs: [${keys}]`;
+    const keys = [this.hpa, ...rivals].map(keyOf).sort();
+    const owners = featuresOf(this.context).hpaNamesTwoRivals
+      ? `more than one HPA (e.g. [${keys.slice(0, 2).join(' ')}])`
+      : `multiple HPAs: [${keys.join(' ')}]`;
+    const message = `pods by selector ${selector} are controlled by ${owners}`;
     this.condition('ScalingActive', false, 'AmbiguousSelector', message);
     this.recordEvent('Warning', 'AmbiguousSelector', message);
     this.recordEvent('Warning', 'FailedComputeMetricsReplicas', message);

@@ -63,7 +63,7 @@ export function proposeReplicas(metric: MetricSpec, target: HpaScaleTarget, clie
     );
     const { replicas, current } = isUtilization
       ? calculateByUtilization({ resource, container }, requested.averageUtilization!, counted, target)
-      : calculateByAverageValue(requested.averageValue!, counted, target);
+      : calculateByAverageValue(resource, requested.averageValue!, counted, target);
     const identity = { name: resource, ...(container === undefined ? {} : { container }) };
     return {
       replicas,
@@ -88,7 +88,8 @@ interface UnservedMetric {
 /** Builds the error for a custom or external metric. The simulator does not serve those APIs. */
 function describeUnservedMetric({ type, pods, object, external }: MetricSpec, namespace: string): UnservedMetric {
   const { metric } = (type === 'Pods' ? pods : type === 'Object' ? object : external)!;
-  const none = 'unable to fetch metrics from custom metrics API: no known available metric versions found';
+  const none =
+    'unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered';
   if (type === 'Pods') return { message: `unable to get metric ${metric.name}: ${none}`, metric: 'pods' };
   if (type === 'Object')
     return {
@@ -104,8 +105,11 @@ function describeUnservedMetric({ type, pods, object, external }: MetricSpec, na
 }
 
 const sumOf = (amounts: Iterable<number>): number => [...amounts].reduce((sum, amount) => sum + amount, 0);
-const formatAverage = (used: ReadonlyMap<Pod, number>): string =>
-  Quantity.ofMillis(Math.trunc(sumOf(used.values()) / used.size)).toString();
+const formatAverage = (used: ReadonlyMap<Pod, number>, resource: string): string =>
+  Quantity.ofMillis(
+    Math.trunc(sumOf(used.values()) / used.size),
+    resource === 'memory' ? 'BinarySI' : 'DecimalSI',
+  ).toString();
 
 /**
  * Returns the replica count for the usage ratio. Pods that are unready or lack metrics are assumed to have the usage
@@ -166,11 +170,15 @@ function calculateByUtilization(
   const replicas = calculateReplicas(counted, (used) => utilization(used) / requested, full, target);
   return {
     replicas,
-    current: { averageUtilization: utilization(counted.used), averageValue: formatAverage(counted.used) },
+    current: {
+      averageUtilization: utilization(counted.used),
+      averageValue: formatAverage(counted.used, measure.resource),
+    },
   };
 }
 
 function calculateByAverageValue(
+  resource: string,
   requested: string,
   counted: PodMetricGroups,
   target: HpaScaleTarget,
@@ -182,5 +190,5 @@ function calculateByAverageValue(
     () => value,
     target,
   );
-  return { replicas, current: { averageValue: formatAverage(counted.used) } };
+  return { replicas, current: { averageValue: formatAverage(counted.used, resource) } };
 }
