@@ -18,6 +18,8 @@ starting: Nothing has to be fixed. This resolves by itself within {seconds} seco
 wait: This is still starting or recovering. Wait and try again.
 disappears: The object is about to be deleted.
 succeeds: The command succeeds on a copy of the cluster, so there is no failure to explain. Run `cka-lab why` without arguments to look for unhealthy objects.
+failedEarlier: 'It printed `{error}`. No failure found now: the command succeeds on a copy of the cluster.'
+failedDifferently: 'It printed `{error}`. It fails in another way now, so run it again before you ask for the cause.'
 neverEnds: The command was still running after five simulated minutes, and nothing had failed. It waits or watches until it is interrupted.
 untestedKind: I cannot test whether this {kind} works, and can only show its phase, failing conditions and warning Events, if it has any. Ask about an object that uses it, or run `cka-lab why -- COMMAND`.
 unknownType: The server does not have a resource type "{type}". Run `kubectl api-resources` to list the types.

@@ -6,6 +6,8 @@ invalid: '{kind} {name} is invalid: {message}'
 immutable: The field {field} of an existing {kind} cannot be changed. Undo the change, or delete {kind} {name} and create it again.
 unknownField: The kind {kind} has no field {field}. Check its spelling and its indentation.
 noContainer: 'Pod {name} has no container {container}. Its containers are: {containers}.'
+completed: The Pod has completed, so it has no running container to enter. `kubectl logs` still shows its output.
+noPrevious: The container of Pod {name} has never restarted, so it has no previous log. Leave out `--previous`.
 noProgram: The container of Pod {name} has no program {program}.
 twoBudgets: 'More than one PodDisruptionBudget selects Pod {name}, so it cannot be evicted: {budgets}.'
 budget: Pod {name} cannot be evicted because {budget} allows no disruption.

@@ -5,6 +5,8 @@ invalid: '{kind} {name} 오브젝트가 유효하지 않습니다: {message}'
 immutable: 이미 있는 {kind}의 {field} 필드는 변경할 수 없습니다. 변경을 되돌리거나, {kind} {name} 오브젝트를 삭제하고 다시 생성하세요.
 unknownField: '{kind}에는 {field} 필드가 없습니다. 철자와 들여쓰기를 확인하세요.'
 noContainer: '{name} 파드에 {container} 컨테이너가 없습니다. 있는 컨테이너: {containers}.'
+completed: '파드가 완료되어, 들어갈 수 있는 실행 중인 컨테이너가 없습니다. 출력은 `kubectl logs`로 볼 수 있습니다.'
+noPrevious: '{name} 파드의 컨테이너는 재시작된 적이 없어 이전 로그가 없습니다. `--previous`를 빼세요.'
 noProgram: '{name} 파드의 컨테이너에 {program} 프로그램이 없습니다.'
 twoBudgets: '둘 이상의 PodDisruptionBudget이 {name} 파드를 선택하여 축출할 수 없습니다: {budgets}.'
 budget: '{budget}이(가) 중단을 허용하지 않아 {name} 파드를 축출할 수 없습니다.'

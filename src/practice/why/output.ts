@@ -12,6 +12,7 @@ const clientErrors: readonly (readonly [pattern: RegExp, key: string, list?: str
   [/the path "(?<path>.+?)" does not exist/, 'noFile', 'ls'],
   [/unable to find one of 'kustomization\.yaml'.* in directory '(?<path>.+?)'/, 'noKustomization'],
   [/accumulating resources.*lstat (?<path>\S+): no such file/, 'noResource'],
+  [/^error: cannot .* completed pod; current phase is Succeeded/m, 'completed'],
   [/conflicting environment variable.*?(?<name>ETCDCTL_\w+)/, 'conflictingVariable'],
   [/taint "node-role\.kubernetes\.io\/master\S*" not found/, 'masterTaint'],
 ];

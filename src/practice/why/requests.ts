@@ -210,6 +210,13 @@ function explainPodAccess(pod: Pod, { request, response }: Exchange, context: Wh
   const program = /exec: "(.+?)": (?:executable file not found|stat )/.exec(message)?.[1];
   if (program) return blame('noProgram', { program });
 
+  const { containerStatuses = [], initContainerStatuses = [] } = pod.status ?? {};
+  const hasRestarted = [...containerStatuses, ...initContainerStatuses].some(
+    ({ name, restartCount }) => name === (container ?? name) && restartCount > 0,
+  );
+  const wantsPrevious = queryValue(request, 'previous') === 'true' && response.code === 400;
+  if (wantsPrevious && !hasRestarted && isPodHealthy(pod, context)) return blame('noPrevious', {});
+
   const isAboutKubelet = /dial|10250|tls|x509|nodes\/proxy|Unauthorized/.test(message);
   if (nodeName && isAboutKubelet) return { steps: [], next: { about: 'kubeletApi', node: nodeName, pod } };
 

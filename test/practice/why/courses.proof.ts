@@ -7,7 +7,7 @@ import { classifyOutcome, mayFailSilently } from '#practice/terminal/lineOutcome
 import { findRemovedUsage, removedUsages } from '#practice/why/input/removed.ts';
 import { initialClusterState } from '../labs/learner.ts';
 import { apply } from './hostMistakes.ts';
-import { askWhy, newSandbox, runSetup } from './sandbox.ts';
+import { askWhy, expectSameBareAnswer, newSandbox, runSetup } from './sandbox.ts';
 
 const object = (apiVersion: string, kind: string, rest: string): string =>
   `${apply(`{apiVersion: ${apiVersion}, kind: ${kind}, metadata: {name: web}, ${rest}}`)}\n`;
@@ -117,7 +117,9 @@ for (const [name, [setup, args, profile = 'standard']] of Object.entries({ ...co
   it(`explains ${name}`, () => {
     const cluster = new Cluster({ ...initialClusterState(profile), isSandbox: true });
     if (setup) runSetup(cluster, `${setup}\nsleep 70`);
-    expect(askWhy(cluster, args)).toMatchSnapshot();
+    const answer = askWhy(cluster, args);
+    expect(answer).toMatchSnapshot();
+    expectSameBareAnswer(cluster, args, answer);
   });
 
 it('recognizes every removed usage, and none of the replacements', () => {

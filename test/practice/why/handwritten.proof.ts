@@ -9,7 +9,7 @@ import {
   type UserCommand,
 } from '#practice/diagnosis/why/context.ts';
 import { initialClusterState } from '../labs/learner.ts';
-import { askWhy, runSetup } from './sandbox.ts';
+import { askWhy, askWhyLater, runSetup } from './sandbox.ts';
 
 const files = `mkdir base overlay
 kubectl create deployment shop --image=nginx:1.29 --replicas=0 --dry-run=client -o yaml > base/shop.yaml
@@ -57,9 +57,9 @@ function prepare(setup: string): Cluster {
 
 function explain(command: UserCommand, setup = 'true'): string {
   const cluster = prepare(setup);
-  const { output, status } = traceCommand(cluster, command);
-  expect(status).toBeGreaterThan(0);
-  return askWhy(cluster, '', { command: { ...command, recordedOutput: output }, isLatest: true });
+  const trace = traceCommand(cluster, command);
+  expect(trace.status).toBeGreaterThan(0);
+  return askWhyLater(cluster, command, trace);
 }
 
 it.each([

@@ -10,7 +10,7 @@ import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import type { RecordedFailure } from '#practice/session/why/index.ts';
 import { classifyOutcome } from '#practice/terminal/lineOutcome.ts';
 import { initialClusterState } from '../labs/learner.ts';
-import { askWhy, askWhyIn, newSandbox, runSetup } from './sandbox.ts';
+import { askWhy, askWhyIn, askWhyLater, newSandbox, runSetup } from './sandbox.ts';
 
 let prepared: Cluster;
 
@@ -30,9 +30,10 @@ function explainInput(line: string, setup = 'true'): string {
   const cluster = copyCluster(prepared.state);
   runSetup(cluster, setup);
   const command = commandOnHost('base', line);
-  const { output, status = 0, effects = { programs: [] } } = traceCommand(cluster, command);
+  const trace = traceCommand(cluster, command);
+  const { status = 0, effects = { programs: [] } } = trace;
   expect(classifyOutcome(status, effects)).toBe('failed');
-  return askWhy(cluster, '', { command: { ...command, recordedOutput: output }, isLatest: true });
+  return askWhyLater(cluster, command, trace);
 }
 
 it.each([

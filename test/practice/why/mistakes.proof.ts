@@ -1,7 +1,7 @@
 // Makes the mistakes of a learner in the sandbox, and compares the whole answer of `why`.
 import { describe, expect, it } from 'vitest';
 import { commandOnHost, traceCommand } from '#practice/diagnosis/why/context.ts';
-import { askWhy, newSandbox, runSetup } from './sandbox.ts';
+import { askWhy, expectSameBareAnswer, newSandbox, runSetup } from './sandbox.ts';
 
 const apply = (manifest: string): string => `kubectl apply -f - <<'EOF'\n${manifest}\nEOF\n`;
 const pod = (container: string, spec = '', image = 'nginx:1.29'): string =>
@@ -159,6 +159,7 @@ it.each(Object.entries(mistakes))('explains %s', (_, [setup, args]) => {
   const answer = askWhy(cluster, args);
   expect(answer).toContain('\nWhere: ');
   expect(answer).toMatchSnapshot();
+  expectSameBareAnswer(cluster, args, answer);
 });
 
 describe('without a cause', () => {

@@ -1,8 +1,8 @@
 // Patches that do not fit their target, and list items that a dash splits, with the whole answer of `why`.
 import { expect, it } from 'vitest';
 import type { Cluster } from '#cluster/index.ts';
-import { commandOnHost, copyCluster, traceCommand } from '#practice/diagnosis/why/context.ts';
-import { askWhy, newSandbox, runSetup } from './sandbox.ts';
+import { commandOnHost, copyCluster } from '#practice/diagnosis/why/context.ts';
+import { askWhyLater, newSandbox, runSetup } from './sandbox.ts';
 
 const base = `mkdir base prod
 kubectl create deployment kiln --image=nginx:1.29 --dry-run=client -o yaml > base/app.yaml
@@ -21,8 +21,7 @@ function explain(line: string, files: Record<string, string> = {}): string {
   for (const [path, text] of Object.entries(files)) runSetup(cluster, `cat > ${path} <<'EOF'\n${text}\nEOF`);
 
   const command = commandOnHost('base', line);
-  const { output } = traceCommand(cluster, command);
-  return askWhy(cluster, '', { command: { ...command, recordedOutput: output }, isLatest: true });
+  return askWhyLater(cluster, command);
 }
 
 const header = (kind: string, name = 'kiln', version = kind === 'Deployment' ? 'apps/v1' : 'v1'): string =>

@@ -4,7 +4,7 @@ import type { ClusterState } from '#cluster/index.ts';
 import { copyCluster } from '#practice/diagnosis/why/context.ts';
 import { application } from './hostMistakes.ts';
 import { rareMistakes } from './rareMistakes.ts';
-import { askWhy, newSandbox, runSetup } from './sandbox.ts';
+import { askWhy, expectSameBareAnswer, newSandbox, runSetup } from './sandbox.ts';
 
 let healthy: ClusterState | undefined;
 
@@ -19,5 +19,7 @@ for (const [name, [setup, args = '']] of Object.entries(rareMistakes))
     healthy ??= startApplication();
     const cluster = copyCluster(healthy);
     runSetup(cluster, `${setup}\nsleep 70`);
-    expect(askWhy(cluster, args)).toMatchSnapshot();
+    const answer = askWhy(cluster, args);
+    expect(answer).toMatchSnapshot();
+    expectSameBareAnswer(cluster, args, answer);
   });

@@ -1,8 +1,8 @@
 // Tests that `why` explains the request that the user's command has really made.
 import { expect, it } from 'vitest';
-import { commandInShell } from '#practice/diagnosis/why/context.ts';
+import { commandInShell, commandOnHost, copyCluster } from '#practice/diagnosis/why/context.ts';
 import { createTerminal, runInSimulatedTime } from '#practice/terminal/scripts/userScript.ts';
-import { askWhy, newSandbox, runSetup } from './sandbox.ts';
+import { askWhy, askWhyLater, newSandbox, runSetup } from './sandbox.ts';
 
 const sandbox = newSandbox();
 runSetup(
@@ -59,3 +59,37 @@ it.each(['-bash: ', 'bash: line 3: ', 'bash: -c: line 1: '])(
     expect(findCause('git status', `${prefix}git: command not found`)).toMatch(/^This is a limit of the lab/);
   },
 );
+
+const pods = newSandbox();
+runSetup(
+  pods,
+  `kubectl run box --image=busybox -- sleep 9999
+kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- date; sleep 80`,
+);
+const finished = '$(kubectl get pods --field-selector status.phase=Succeeded -o name | head -1)';
+
+it.each([
+  ['kubectl exec box -- bash', 'The container of Pod box has no program bash.'],
+  [
+    `echo 'apiVersion: v1\nkind: Pod\nmetadata: {generateName: web-}\nspec: {containers: [{name: app}]}' | kubectl create -f -`,
+    /image/,
+  ],
+  [`kubectl exec ${finished} -- date`, 'The Pod has completed, so it has no running container to enter.'],
+  [`kubectl logs ${finished} --previous`, 'has never restarted, so it has no previous log.'],
+])('explains `%s` a moment after it has failed', (line, cause) => {
+  expect(/^Cause: .*/ms.exec(askWhyLater(copyCluster(pods.state), commandOnHost('base', line)))?.[0]).toMatch(cause);
+});
+
+it.each([
+  ['kubectl get nodes', 'No failure found now: the command succeeds on a copy of the cluster.'],
+  ['kubectl get pod nope', 'It fails in another way now, so run it again before you ask for the cause.'],
+])('shows the recorded error if `%s` does not repeat it', (line, verdict) => {
+  const answer = askWhy(pods, '', { command: commandOnHost('base', line), error: 'error: EOF', isLatest: true });
+  expect(answer).toBe(`This command failed: ${line}\nIt printed \`error: EOF\`. ${verdict}`);
+});
+
+it('looks ahead for a Pod that is starting, although the error will change', () => {
+  const cluster = copyCluster(pods.state);
+  runSetup(cluster, 'kubectl run bad --image=nginx:nope');
+  expect(askWhy(cluster, '-- kubectl logs bad')).toMatch(/^Cause: .*nope/m);
+});

@@ -4,7 +4,7 @@ import { plainTheme } from '#app/cli/text/outputStyle.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { runWhy } from '#app/ui/text/why.ts';
 import { Cluster } from '#cluster/index.ts';
-import { commandOnHost, createWhyContext, traceCommand } from '#practice/diagnosis/why/context.ts';
+import { commandOnHost, createWhyContext, traceCommand, type UserCommand } from '#practice/diagnosis/why/context.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
 import type { SessionStore } from '#practice/session/sessionStore.ts';
 import { explainForUser, type RecordedFailure, type WhyReport } from '#practice/session/why/index.ts';
@@ -24,6 +24,31 @@ export function askWhy(cluster: Cluster, args: string, failure?: RecordedFailure
   const store = createMemorySessionStore([], initialClusterState, () => cluster.now);
   store.enter(cluster.state);
   return askWhyIn(store, args, failure, language);
+}
+
+/** Returns the output of `cka-lab why` without arguments, a few seconds after the user has run a command. */
+export function askWhyLater(
+  cluster: Cluster,
+  command: UserCommand,
+  { output, effects } = traceCommand(cluster, command),
+): string {
+  cluster.advance(cluster.now + 2500);
+  return askWhy(cluster, '', {
+    command: { ...command, recordedOutput: output },
+    error: effects?.error?.text,
+    isLatest: true,
+  });
+}
+
+/** If `args` name a command that fails, `why` must find the same kind of answer after the user has run it. */
+export function expectSameBareAnswer(cluster: Cluster, args: string, answer: string): void {
+  if (!args.startsWith('-- ') || !answer.includes('\nWhere: ')) return;
+  const command = commandOnHost('base', args.slice('-- '.length));
+  const trace = traceCommand(cluster, command);
+  if (!trace.status) return;
+
+  const locateCause = (text: string): string | undefined => /^Where: .*/m.exec(text)?.[0];
+  expect(locateCause(askWhyLater(cluster, command, trace))).toBe(locateCause(answer));
 }
 
 export function askWhyIn(store: SessionStore, args: string, failure?: RecordedFailure, language = 'en'): string {

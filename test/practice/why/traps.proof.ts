@@ -1,7 +1,7 @@
 // Failures in which the most obvious suspect is correct.
 import { expect, it } from 'vitest';
 import { commandOnHost } from '#practice/diagnosis/why/context.ts';
-import { askWhy, newSandbox, runSetup } from './sandbox.ts';
+import { askWhy, expectSameBareAnswer, newSandbox, runSetup } from './sandbox.ts';
 
 const client = 'kubectl run client --image=busybox:1.37 -- sleep 3600; sleep 20';
 const isolatedKubectl = `kubectl run ops --image=alpine/k8s:1.37.1 --command -- sleep 3600; sleep 20
@@ -37,7 +37,9 @@ it.each([
 ])('explains %s', (_, setup, args) => {
   const cluster = newSandbox();
   runSetup(cluster, setup);
-  expect(askWhy(cluster, args)).toMatchSnapshot();
+  const answer = askWhy(cluster, args);
+  expect(answer).toMatchSnapshot();
+  expectSameBareAnswer(cluster, args, answer);
 });
 
 it.each(['https://kubernetes/api', 'http://web/missing'])('does not say that curl has failed for %s', (url) => {

@@ -168,10 +168,21 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
 /** The start of an error of the shell, such as `-bash: ` at a prompt, or `bash: line 3: ` in a script. */
 const shellPrefix = /^-?(?:ba)?sh: (?:-c: )?(?:line \d+: )?/gm;
 
-/** Whether a repeated command hangs, or fails as it did before. Times and ports differ, and a terminal adds or hides lines. */
+/** A UID, the ID of a container or an exec, or the suffix of a generated name. */
+const generatedText = /\b[\da-f]{8}(?:-?[\da-f])*\b|[bcdfghj-np-tv-xz24-9]{5,}\b/g;
+
+/**
+ * Whether a repeated command hangs, or fails as it did before. Times, ports and generated names differ, and a terminal adds
+ * or hides lines.
+ */
 export function repeatsError({ status, output, effects }: CommandTrace, error: string): boolean {
-  const normalize = (text: string): string => text.replace(shellPrefix, '').replace(/[\d\s*]+/g, '');
-  const [start = ''] = error.split('…');
+  const normalize = (text: string): string =>
+    text
+      .replace(shellPrefix, '')
+      .replace(generatedText, '')
+      .replace(/[\d\s*]+/g, '');
+  // A long error may have been cut within an ID.
+  const [start = ''] = error.split(/[\w-]*…/);
   return status === undefined || normalize(`${effects?.error?.text ?? ''}\n${output}`).includes(normalize(start));
 }
 

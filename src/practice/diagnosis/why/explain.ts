@@ -1,7 +1,7 @@
 // Explains an object, a command or a whole cluster. It also looks at the near future, because a Pod that is starting,
 // or that is in backoff after a repair, has no cause. The links are not verified yet: see evidence.ts.
 
-import type { ClusterState } from '#cluster/index.ts';
+import type { Cluster, ClusterState } from '#cluster/index.ts';
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
 import { findSimilarName } from '#lib/formats/editDistance.ts';
@@ -29,9 +29,16 @@ import { explainOutput } from '../../why/output.ts';
 import { reportsFailure, showStatus } from '../../why/status.ts';
 import { namespaceFlag, sentence, step } from '../../why/steps.ts';
 import { askAbout } from '../../why/subjects.ts';
-import type { Chain, Sentence, WhyContext } from '../../why/types.ts';
+import type { Chain, CommandTrace, Sentence, WhyContext } from '../../why/types.ts';
 import { explainUnusedChange } from '../../why/unusedChanges.ts';
-import { copyCluster, createWhyContext, openUserShell, traceCommand, type UserCommand } from './context.ts';
+import {
+  copyCluster,
+  createWhyContext,
+  openUserShell,
+  repeatsError,
+  traceCommand,
+  type UserCommand,
+} from './context.ts';
 
 export interface Explanation extends Chain {
   /** The object or the command line that the chain is about. */
@@ -59,11 +66,12 @@ const lookaheads = [45, 120, 330];
 
 const isHealthy = ({ state }: Chain): boolean => state === 'healthy';
 
-/** `ask` returns undefined if its subject no longer exists. */
+/** `ask` returns undefined if the question no longer applies. Without a cause, the answer is then `fallback`. */
 function explainOverTime(
   state: ClusterState,
   first: Explanation,
   ask: (state: ClusterState) => Explanation | undefined,
+  fallback = first,
 ): Explanation {
   const future = copyCluster(state);
   const start = future.now;
@@ -73,7 +81,7 @@ function explainOverTime(
     const { revision } = future.state.etcd;
     future.advance(start + seconds * 1000);
     const later = future.state.etcd.revision === revision ? latest : ask(future.state);
-    if (!later) return first.cause ? first : { ...first, verdict: sentence('output.disappears') };
+    if (!later) return first.cause ? first : fallback;
     if (later.cause)
       return deepEqual(later.cause.where, first.cause?.where)
         ? { ...first, others: later.others ?? [] }
@@ -164,15 +172,30 @@ function examineObject(object: KubeObject, context: WhyContext): Explanation {
 export function explainObject(state: ClusterState, name: ObjectName): Explanation | Sentence {
   const first = askAboutObject(state, name);
   if ('key' in first) return first;
-  return explainOverTime(state, first, (later) => {
+
+  const ask = (later: ClusterState): Explanation | undefined => {
     const found = askAboutObject(later, name);
     return 'key' in found ? undefined : found;
-  });
+  };
+  return explainOverTime(state, first, ask, { ...first, verdict: sentence('output.disappears') });
 }
 
-export function askAboutCommand(state: ClusterState, command: UserCommand): Explanation {
+/** A command's run on a copy, and that copy afterward. */
+interface CommandRun {
+  cluster: Cluster;
+  typed: CommandTrace;
+}
+
+function runOnCopy(state: ClusterState, command: UserCommand): CommandRun {
   const cluster = copyCluster(state);
-  const typed = traceCommand(cluster, command);
+  return { cluster, typed: traceCommand(cluster, command) };
+}
+
+export function askAboutCommand(
+  state: ClusterState,
+  command: UserCommand,
+  { cluster, typed }: CommandRun = runOnCopy(state, command),
+): Explanation {
   const trace = { ...typed, command: expandFailedCommand(typed) };
 
   // The objects that the command has created may be what fails.
@@ -233,14 +256,32 @@ function explainRejectedEdit(state: ClusterState, command: UserCommand): Explana
 export const isInInput = ({ cause, isRejectedEdit }: Explanation): boolean =>
   isRejectedEdit ?? cause?.where.some((place) => 'text' in place && place.part === 'input') ?? false;
 
+const listErrorCodes = ({ requests }: CommandTrace): Set<number> =>
+  new Set(requests.map(({ response }) => response.code).filter((code) => code >= 400));
+
+/** The API server's status counts before its message, which changes when the cause of a starting Pod appears. */
+function failsInSameWay(first: CommandTrace, later: CommandTrace): boolean {
+  const codes = listErrorCodes(later);
+  return codes.size > 0
+    ? codes.isSubsetOf(listErrorCodes(first))
+    : repeatsError(later, first.effects?.error?.text ?? '');
+}
+
 export function explainCommand(state: ClusterState, command: UserCommand): Explanation {
   const edit = explainRejectedEdit(state, command);
   if (edit) return edit;
-  const first = askAboutCommand(state, command);
+
+  const run = runOnCopy(state, command);
+  const first = askAboutCommand(state, command, run);
   const isFinal = first.cause?.fix || first.cause?.kind === 'wrongHost';
-  return isHealthy(first) || isFinal || (isLimitCause(first.cause) && first.steps.length === 0)
-    ? first
-    : explainOverTime(state, first, (later) => askAboutCommand(later, command));
+  if (isHealthy(first) || isFinal || (isLimitCause(first.cause) && first.steps.length === 0)) return first;
+
+  return explainOverTime(state, first, (future) => {
+    const rerun = runOnCopy(future, command);
+    const later = askAboutCommand(future, command, rerun);
+    // Another failure has another cause, such as the deletion of a finished Pod.
+    return isHealthy(later) || failsInSameWay(run.typed, rerun.typed) ? later : undefined;
+  });
 }
 
 /** Running such a line again can bring back a fault that the user has repaired since. */

@@ -1,4 +1,5 @@
 // `cka-lab why`: chooses what to explain, and how much of the chain to show.
+
 import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { deepEqual } from '#lib/json.ts';
@@ -18,6 +19,7 @@ import {
 } from '../../diagnosis/why/explain.ts';
 import { matchesStepOutput, type TutorialStep } from '../../labs/index.ts';
 import { inCommand } from '../../why/input/proposals.ts';
+import { sentence } from '../../why/steps.ts';
 import type { Location, Sentence } from '../../why/types.ts';
 import { summarizeWhy } from '../hints/chain.ts';
 import { refuseHelp } from '../labs/enter.ts';
@@ -128,6 +130,16 @@ function addOpenTask(
   return { ...task, others: listOthers(task, symptoms) };
 }
 
+/** `replay` explains a run that did not fail with `error`. */
+const reportRecordedError = ({ line }: UserCommand, error: string, replay: Explanation): ChosenExplanation => ({
+  steps: [],
+  cause: undefined,
+  state: replay.state === 'healthy' ? 'healthy' : 'unknown',
+  subject: line,
+  origin: 'failure',
+  verdict: sentence(replay.state === 'healthy' ? 'output.failedEarlier' : 'output.failedDifferently', { error }),
+});
+
 function explainWithoutTarget(
   store: SessionStore,
   cluster: Cluster,
@@ -137,6 +149,7 @@ function explainWithoutTarget(
   const { state } = cluster;
   const failure = caller.readFailure();
   const symptoms = explainSymptoms(state);
+  let unrepeated: ChosenExplanation | undefined;
   for (const { command, error, isLatest } of failure ? [failure, ...(failure.earlier ?? [])] : []) {
     const isIntended = step?.output && matchesStepOutput(step, command.recordedOutput ?? '');
     if (isIntended || (!isLatest && changesConfiguration(state, command))) continue;
@@ -155,8 +168,12 @@ function explainWithoutTarget(
         others: listOthers(failed.explanation, symptoms),
         origin: 'failure',
       };
+    if (isLatest && error) unrepeated ??= reportRecordedError(command, error, failed.explanation);
   }
-  return addOpenTask(store, cluster, symptoms, step !== undefined || store.readProgress().opened !== undefined);
+
+  const chosen = addOpenTask(store, cluster, symptoms, step !== undefined || store.readProgress().opened !== undefined);
+  // The user has just seen an error, so "No failure found" would be false.
+  return unrepeated && chosen.state === 'healthy' && chosen.origin === 'symptom' ? unrepeated : chosen;
 }
 
 function explainTarget(
