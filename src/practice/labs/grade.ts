@@ -49,11 +49,20 @@ export function gradeLab(
 
   // These copy the cluster before any other check reads it, which runs the programs in Pods up to now.
   for (const spec of lab.checks) if (isWaiting(spec) && canGradeOnRealCluster(spec)) run(spec);
-  const found = [...logs].map(([spec, log]) => ({
+  const checked = [...logs].map(([spec, log]) => ({
     spec,
     findings: catchApiErrors(spec, () => run(spec)).map((finding) => withoutUnstatedSlip(lab, spec, finding)),
     inputs: log.summarize(),
   }));
+
+  const hasOpenGoal = checked.some(({ spec, findings }) => findings.length > 0 && !protects(spec));
+  const found = checked.map((each) => {
+    const { spec, findings } = each;
+    if (hasOpenGoal || findings.some(({ isSlight }) => !isSlight)) return each;
+
+    const outages = catchApiErrors(spec, () => getCheckKind(spec.kind).findOutages?.(spec, context) ?? []);
+    return { ...each, findings: [...outages, ...findings] };
+  });
   return computeScore(
     toCheckResults(found, context).map((result) => {
       const output = outputs.get(result.id);

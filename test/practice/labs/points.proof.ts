@@ -236,6 +236,9 @@ const constraints = {
     .join(''),
 };
 
+const annotateTemplate = (name: string, key: string): string =>
+  `kubectl patch deploy ${name} -p '{"spec": {"template": {"metadata": {"annotations": {"${key}": "1"}}}}}'`;
+
 it.each([
   ['kubectl create cm forbidden', 60],
   ['kubectl create cm extra', 95],
@@ -247,6 +250,12 @@ it.each([
   ['kubectl get deploy two -o yaml | kubectl replace --force -f -', 100],
   ['kubectl get deploy one -o yaml | kubectl replace --force -f -', 60],
   ['kubectl label node node01 disk=ssd', 60],
+  ['kubectl annotate node node01 note=x example.com/owner=ann', 98],
+  ['kubectl annotate node node01 note=x; kubectl cordon node01', 60],
+  ['kubectl annotate node node01 cluster-autoscaler.kubernetes.io/scale-down-disabled=true', 60],
+  [`${annotateTemplate('one', 'date')}; ${annotateTemplate('two', 'date')}; kubectl label deploy two a=b`, 96],
+  [annotateTemplate('one', 'prometheus.io/scrape'), 60],
+  [annotateTemplate('two', 'prometheus.io/scrape'), 60],
 ])('limits the score for a broken constraint and for forbidden access: %s', async (script, points) => {
   expect(computeScore(await resultsAfter(constraints, script)).points).toBe(points);
 });

@@ -154,6 +154,8 @@ export interface CheckKind<Spec extends CheckSpec = CheckSpec> {
   records?(spec: Spec): readonly ObjectSelection[];
   /** Evaluates the check. Returns no findings if it passes. */
   run(spec: Spec, scene: CheckContext): readonly Finding[];
+  /** Finds what the check protects, but no longer works. Called only if no goal fails, which could be the reason. */
+  findOutages?(spec: Spec, scene: CheckContext): readonly Finding[];
   /** Evaluates what the user could see at once. The default is `run`, without the times `within` and `hold`. */
   observe?(spec: Spec, scene: CheckContext): readonly Finding[];
   /** Lets the grader run the check together with others, instead of calling `run`. */

@@ -13,8 +13,15 @@ import {
 } from './differences.ts';
 import { isInWorkingDirectory } from './file.ts';
 import type { CheckContext, CheckKind, CheckSpec, Finding } from './kind.ts';
-import { compareSelections, recordSelections, reportDeletion, reportRecreation } from './protection/compare.ts';
-import { reportModification } from './protection/slight.ts';
+import {
+  compareSelections,
+  listNamedWorkloads,
+  recordSelections,
+  reportDeletion,
+  reportRecreation,
+} from './protection/compare.ts';
+import { findUnreadyWorkloads, isReadyWorkload } from './protection/readiness.ts';
+import { namesAnnotations, reportModification, withoutUnreadAnnotations } from './protection/slight.ts';
 import { type ProtectedSelection, selectionsField, validateSelections } from './protection/spec.ts';
 import { isSystemAnnotation } from './systemAnnotations.ts';
 import { type CheckTarget, describeTarget, lookUpTarget, targetFields } from './target.ts';
@@ -59,13 +66,6 @@ function comparableFields(object: KubeObject): Json {
   };
 }
 
-function reportChanges(object: KubeObject, expected: string, changes: readonly FieldDifference[]): Finding[] {
-  if (changes.length === 0) return [];
-
-  const paths = changes.map(({ path }) => path);
-  return [reportModification(object, paths, { expected, found: describeDifferences(changes) })];
-}
-
 /** A condition permits some changes, so the finding lists those that break it when each is applied alone. */
 function evaluateCondition(
   { that, expect }: NonNullable<UnchangedSpec['condition']>,
@@ -91,19 +91,29 @@ function evaluateCondition(
 function compareContent(spec: UnchangedSpec, old: KubeObject, object: KubeObject): Finding[] {
   const what = describeTarget(spec as CheckTarget);
   const { condition, fields } = spec;
-  if (condition) return evaluateCondition(condition, old, object);
-  if (fields)
-    return fields.flatMap((path) =>
-      reportChanges(
-        object,
-        `${path} of ${what} is unchanged`,
-        listDifferences(getAtPath(old, path.split('.')), getAtPath(object, path.split('.')), path),
-      ),
+  const readsAnnotations = condition ? listCelWords(condition.that).has('annotations') : namesAnnotations(fields);
+  const significantOf = (version: KubeObject): KubeObject =>
+    readsAnnotations ? version : withoutUnreadAnnotations(version);
+
+  if (condition)
+    return evaluateCondition(condition, old, object).map((finding) =>
+      evaluateCondition(condition, significantOf(old), significantOf(object)).length > 0
+        ? finding
+        : { ...finding, isSlight: true },
     );
-  return reportChanges(
-    object,
-    `${what} is unchanged`,
-    listDifferences(comparableFields(old), comparableFields(object)),
+
+  const compare = (expected: string, read: (version: KubeObject) => Json, path?: string): Finding[] => {
+    const changes = listDifferences(read(old), read(object), path);
+    if (changes.length === 0) return [];
+
+    const significant = listDifferences(read(significantOf(old)), read(significantOf(object)), path);
+    const paths = significant.map((change) => change.path);
+    return [reportModification(object, paths, { expected, found: describeDifferences(changes) })];
+  };
+  return (
+    fields?.flatMap((path) =>
+      compare(`${path} of ${what} is unchanged`, (version) => getAtPath(version, path.split('.')), path),
+    ) ?? compare(`${what} is unchanged`, comparableFields)
   );
 }
 
@@ -205,5 +215,12 @@ export const unchanged: CheckKind<UnchangedSpec> = {
     // The selections can include the single object, so they add only what would limit the score.
     const selected = compareSelections(spec.objects, context.world, unpackBaseline(context.before, spec.id));
     return [...findings, ...selected.filter(({ isSlight }) => !isSlight || findings.length === 0)];
+  },
+  findOutages(spec, { world, before }) {
+    const { id, name, fields, condition, objects = [] } = spec;
+    const old = before.objects[id];
+    const isWhole = name !== undefined && !fields && !condition;
+    const own = isWhole && old && isReadyWorkload(old) ? [spec as CheckTarget] : [];
+    return findUnreadyWorkloads([...own, ...listNamedWorkloads(objects, unpackBaseline(before, id))], world);
   },
 };

@@ -84,3 +84,27 @@ it('names the change that breaks a condition, and not one that it permits', asyn
     kept: ['the same mode: data.mode was air, now sea'],
   });
 });
+
+it('requires a workload that is protected by name to be ready, once the goals pass', async () => {
+  const kept = `
+  - {id: one, kind: unchanged, title: t, weight: 20, resource: deployments.apps, namespace: default, name: shelf}
+  - {id: named, kind: unchanged, title: t, weight: 20, objects: [{resource: deployments.apps, namespace: default, name: shelf}]}
+  - {id: all, kind: unchanged, title: t, weight: 20, objects: [{resource: deployments.apps, namespace: default}]}
+  - {id: made, kind: absent, title: t, weight: 40, resource: configmaps, namespace: default, name: shelf-z, expect: no shelf-z, goal: true}`;
+  const lab = {
+    checks: kept,
+    prepare: ['kubectl create deployment shelf --image=nginx:1.29', 'kubectl create configmap shelf-z', 'settle'],
+  };
+  const restarted = 'kubectl delete configmap shelf-z\nkubectl delete pods -l app=shelf';
+  const quota = 'kubectl create quota none --hard=pods=0\n';
+  const outage = ['Deployment shelf in namespace default is still ready: it has no ready Pod'];
+
+  expect(await gradeScript(lab, restarted)).toEqual({ one: 'passed', named: 'passed', all: 'passed', made: 'passed' });
+  expect(await gradeScript(lab, quota + restarted)).toEqual({
+    one: outage,
+    named: outage,
+    all: 'passed',
+    made: 'passed',
+  });
+  expect(JSON.stringify(await gradeScript(lab, `${quota}kubectl delete pods -l app=shelf`))).not.toContain('ready');
+});

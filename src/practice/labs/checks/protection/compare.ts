@@ -3,15 +3,16 @@
 import { parseSelector } from '#kubernetes/apimachinery/labels.ts';
 import { controllerOf, type KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { formatGroupResource } from '#kubernetes/apis/resources.ts';
-import { getOwn, type Json, mapValues } from '#lib/json.ts';
+import { deepEqual, getOwn, type Json, mapValues } from '#lib/json.ts';
 import type { LabCluster } from '../../labCluster.ts';
 import { describeDifferences, listDifferences } from '../differences.ts';
 import type { Finding } from '../kind.ts';
 import { listResourceTypes } from '../resourceTypes.ts';
 import { listIfAvailable, listOwnObjects } from '../scope.ts';
-import { describeTarget } from '../target.ts';
+import { type CheckTarget, describeTarget } from '../target.ts';
 import { hashValue, listPendingFields, readProtectedFields } from './content.ts';
-import { reportModification } from './slight.ts';
+import { isReadyWorkload } from './readiness.ts';
+import { namesAnnotations, reportModification, withoutUnreadAnnotations } from './slight.ts';
 import type { ProtectedSelection } from './spec.ts';
 
 interface ObjectRecord {
@@ -24,7 +25,11 @@ interface ObjectRecord {
   hashes?: Record<string, string>;
   /** The values behind the hashes. Missing for a large object, and in an attempt that an earlier release started. */
   values?: Record<string, Json>;
+  /** The hashes without the annotations that nothing reads. Missing if they are the same. */
+  significantHashes?: Record<string, string>;
   pending?: string[];
+  /** Set for a workload that had a ready Pod. */
+  wasReady?: true;
 }
 
 /** The records of each selection, by its hash, so that an edited selection is not compared with another's objects. */
@@ -97,6 +102,20 @@ function isHarmlessAddition(selection: ProtectedSelection, object: KubeObject): 
   );
 }
 
+const hashSignificantFields = (
+  object: KubeObject,
+  selection: ProtectedSelection,
+  pending: readonly string[],
+): Record<string, string> =>
+  mapValues(
+    readProtectedFields(
+      namesAnnotations(selection.fields) ? object : withoutUnreadAnnotations(object),
+      selection,
+      pending,
+    ),
+    hashValue,
+  );
+
 function recordSelection(selection: ProtectedSelection, world: LabCluster): ObjectRecord[] {
   return listObjects(selection, world).flatMap((listed): ObjectRecord[] => {
     const { resource, object } = listed;
@@ -108,7 +127,18 @@ function recordSelection(selection: ProtectedSelection, world: LabCluster): Obje
     const pending = listPendingFields(object);
     const values = readProtectedFields(object, selection, pending);
     const isSmall = JSON.stringify(values).length <= maxRecordedSize;
-    return [{ ...record, hashes: mapValues(values, hashValue), ...(isSmall && { values }), pending }];
+    const hashes = mapValues(values, hashValue);
+    const significantHashes = hashSignificantFields(object, selection, pending);
+    return [
+      {
+        ...record,
+        hashes,
+        ...(isSmall && { values }),
+        ...(!deepEqual(hashes, significantHashes) && { significantHashes }),
+        pending,
+        ...(isReadyWorkload(object) && { wasReady: true }),
+      },
+    ];
   });
 }
 
@@ -161,14 +191,19 @@ function compareObject(
   if (!selection.allowRecreate && hashValue(object.metadata.uid) !== record.uid) return [reportRecreation(expected)];
 
   const values = readProtectedFields(object, selection, pending);
-  const current = mapValues(values, hashValue);
-  const changed = Object.keys({ ...hashes, ...current })
-    .filter((path) => hashes[path] !== current[path])
-    .filter((path) => path !== 'spec.replicas' || !isAutoscaled(object, world));
+  const listChanged = (old: Record<string, string>, current: Record<string, string>): string[] =>
+    Object.keys({ ...old, ...current })
+      .filter((path) => old[path] !== current[path])
+      .filter((path) => path !== 'spec.replicas' || !isAutoscaled(object, world));
+  const changed = listChanged(hashes, mapValues(values, hashValue));
   if (changed.length === 0) return [];
 
   const found = describeChanges(selection, changed, record.values, values);
-  return [reportModification(object, changed, { expected, found })];
+  const significant = listChanged(
+    record.significantHashes ?? hashes,
+    hashSignificantFields(object, selection, pending),
+  );
+  return [reportModification(object, significant, { expected, found })];
 }
 
 function compareSelection(selection: ProtectedSelection, records: ObjectRecord[], world: LabCluster): Finding[] {
@@ -198,6 +233,27 @@ function compareSelection(selection: ProtectedSelection, records: ObjectRecord[]
   ];
 }
 
+function findRecords(
+  selection: ProtectedSelection,
+  baseline: ProtectionBaseline | undefined,
+): ObjectRecord[] | undefined {
+  // An update can add `allowRecreate` to an open task, which does not affect its records.
+  const { allowRecreate: _, ...recorded } = selection;
+  return getOwn(baseline, hashValue(selection)) ?? getOwn(baseline, hashValue(recorded));
+}
+
+/** Lists the workloads that were ready at the start, and are protected by name and as a whole. */
+export const listNamedWorkloads = (
+  selections: readonly ProtectedSelection[],
+  baseline: ProtectionBaseline | undefined,
+): CheckTarget[] =>
+  selections
+    .filter(({ name, fields, ignore }) => name !== undefined && !fields && !ignore?.length)
+    .flatMap((selection) => findRecords(selection, baseline) ?? [])
+    .flatMap(({ resource, namespace, name, wasReady }) =>
+      wasReady ? [{ resource, name, ...(namespace && { namespace }) }] : [],
+    );
+
 /** A selection that is not in the baseline was added after the attempt started, and passes. */
 export const compareSelections = (
   selections: readonly ProtectedSelection[],
@@ -206,9 +262,7 @@ export const compareSelections = (
 ): Finding[] =>
   selections
     .flatMap((selection) => {
-      // An update can add `allowRecreate` to an open task, which does not affect its records.
-      const { allowRecreate: _, ...recorded } = selection;
-      const records = getOwn(baseline, hashValue(selection)) ?? getOwn(baseline, hashValue(recorded));
+      const records = findRecords(selection, baseline);
       return records ? compareSelection(selection, records, world) : [];
     })
     // Slight findings must not cut off one that limits the score.
