@@ -244,15 +244,16 @@ drills:
     checks:
       - kind: file
         path: /opt/drill/out.txt
-        as: text
+        as: names
         with:
           node: {resource: nodes, name: __NODE__}
         conditions:
-          - {that: 'value.replace("\n", " ").split(" ").filter(k, k != "").sort() == node.spec.taints.map(t, t.key).sort()', expect: the keys of all taints, found: value}
+          - {that: 'value.sort() == node.spec.taints.map(t, t.key.find("[^/]+$")).sort()', expect: the keys of all taints, found: value}
     solution:
       - kubectl get no __NODE__ -o jsonpath={.spec.taints[*].key} > /opt/drill/out.txt
     also:
       - ['kubectl get no __NODE__ -o json | jq -r ''.spec.taints[].key'' > /opt/drill/out.txt']
+      - ['kubectl get no __NODE__ -o custom-columns=:.spec.taints[*].key --no-headers > /opt/drill/out.txt']
     wrong:
       - ['kubectl get no __NODE__ -o jsonpath={.spec.taints[0].key} > /opt/drill/out.txt']
   - id: dr-jsonpath-last-item

@@ -6,9 +6,9 @@ competency: Configure volume types, access modes and reclaim policies
 skills: [volumes, manifests]
 pages: [volumes]
 docs:
-  - title: Volumes
-    url: https://kubernetes.io/docs/concepts/storage/volumes/
-    search: volumes
+  - title: Volume Types
+    url: https://kubernetes.io/docs/reference/storage/volume-types/
+    search: volume types
     section: emptyDir memory configuration example
   - title: Projected Volumes
     url: https://kubernetes.io/docs/concepts/storage/projected-volumes/

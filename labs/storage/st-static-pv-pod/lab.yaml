@@ -18,7 +18,7 @@ docs:
     url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
     search: persistent volumes
     section: Claims As Volumes
-  - {title: Volumes, url: https://kubernetes.io/docs/concepts/storage/volumes/}
+  - {title: Volume Types, url: https://kubernetes.io/docs/reference/storage/volume-types/}
 difficulty: 1
 minutes: 5
 kubernetes: current

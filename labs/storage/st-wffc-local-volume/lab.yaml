@@ -6,9 +6,9 @@ competency: Implement storage classes and dynamic volume provisioning
 skills: [storage-classes, volumes, persistent-volumes]
 pages: [storage-classes, access-modes]
 docs:
-  - title: Volumes
-    url: https://kubernetes.io/docs/concepts/storage/volumes/
-    search: volumes
+  - title: Volume Types
+    url: https://kubernetes.io/docs/reference/storage/volume-types/
+    search: volume types
     section: local
   - title: Storage Classes
     url: https://kubernetes.io/docs/concepts/storage/storage-classes/

@@ -294,7 +294,9 @@ export const mountGoal = defineGoal<MountSpec>({
     const docs = plans.map(({ section }, i) =>
       types[i] === 'ephemeral'
         ? kubernetesDocs('Ephemeral Volumes', 'concepts/storage/ephemeral-volumes', 'ephemeral volumes', section)
-        : kubernetesDocs('Volumes', 'concepts/storage/volumes', 'volumes', section),
+        : types[i] === 'sub-path'
+          ? kubernetesDocs('Volumes', 'concepts/storage/volumes', 'volumes', section)
+          : kubernetesDocs('Volume Types', 'reference/storage/volume-types', 'volume types', section),
     );
     return {
       namespace,

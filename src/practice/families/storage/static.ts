@@ -192,7 +192,7 @@ function createStaticChecks(spec: StaticSpec): TaskContent['checks'] {
 
 const sourceDocs = ({ type }: StaticSpec) =>
   type === 'local'
-    ? kubernetesDocs('Volumes', 'concepts/storage/volumes', 'volumes', 'local')
+    ? kubernetesDocs('Volume Types', 'reference/storage/volume-types', 'volume types', 'local')
     : volumeDocs('Persistent Volumes');
 
 function solveStatic(spec: StaticSpec, own: Claim): string {
