@@ -910,6 +910,7 @@ sentences:
   recordTruncated: 'The record reached its size limit, so later commands and scores are missing.'
   recordOfOtherVersion: 'Another version of cka-lab recorded this attempt, so it cannot be graded again or retried.'
   recordIncomplete: 'The record is incomplete, so some commands may be missing.'
+  rescored: "This is the recorded score. The commands and checks below are scored by today's rules."
   statesMissing: 'Some states of this attempt were not saved, so their scores are missing.'
   cannotRetry: 'Cannot retry attempt {id}, because another version of cka-lab recorded it.'
   cannotRetryCommand: 'Cannot retry from command {command}, because its state was not saved.'

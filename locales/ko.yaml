@@ -836,6 +836,7 @@ sentences:
   recordTruncated: '기록이 크기 제한에 도달해 이후의 명령과 점수가 없습니다.'
   recordOfOtherVersion: '다른 버전의 cka-lab에서 기록한 시도이므로 다시 채점하거나 다시 풀 수 없습니다.'
   recordIncomplete: '기록이 완전하지 않아 일부 명령이 빠졌을 수 있습니다.'
+  rescored: '기록된 점수입니다. 아래의 명령과 검사는 현재 규칙으로 채점했습니다.'
   statesMissing: '이 시도의 일부 상태가 저장되지 않아 해당 점수가 없습니다.'
   cannotRetry: '{id}번 시도는 다른 버전의 cka-lab에서 기록했으므로 다시 풀 수 없습니다.'
   cannotRetryCommand: '상태가 저장되지 않아 {command}번 명령부터 다시 풀 수 없습니다.'

@@ -116,6 +116,7 @@ export interface AttemptRecord {
   isTruncated: boolean;
   /** False if the states are in a newer save format. They are then not loaded. */
   isRestorable: boolean;
+  isFromOtherBuild: boolean;
 }
 
 interface CheckGrade {

@@ -67,6 +67,7 @@ export function submitWork(
     hasGaps: false,
     isTruncated: false,
     isRestorable: true,
+    isFromOtherBuild: false,
   };
 
   const store = createMemorySessionStore([lab], initialClusterState, () => 0, { pages: readPages() });

@@ -24,7 +24,7 @@ import { SessionError } from '#practice/session/sessionStore.ts';
 import { ensureDirectory, isDiskFull, toDiskError, withDiskErrors } from '../../system/disk.ts';
 import { removeTree } from '../../system/remove.ts';
 import { replaceFile, writeFileAtomically, writeWholeFile } from '../atomicWrite.ts';
-import { currentOrigin, isSupportedFormat, type SaveOrigin } from '../format.ts';
+import { currentOrigin, isCurrentBuild, isSupportedFormat, type SaveOrigin } from '../format.ts';
 import { migrateLab } from '../migrations.ts';
 import { packCluster } from '../pack.ts';
 import { decodeSavedCluster } from '../savedCluster.ts';
@@ -254,7 +254,16 @@ export class DiskAttemptStore implements AttemptStore {
     if (!journal || events.length === 0) throw damagedError(id, 'journal');
 
     const isTruncated = journal.length >= maxJournalSize;
-    return { header, setup, start, events, hasGaps, isTruncated, isRestorable: isSupportedFormat(by.format) };
+    return {
+      header,
+      setup,
+      start,
+      events,
+      hasGaps,
+      isTruncated,
+      isRestorable: isSupportedFormat(by.format),
+      isFromOtherBuild: !isCurrentBuild(by),
+    };
   }
 
   readEvents(id: number): readonly AttemptEvent[] | undefined {

@@ -96,21 +96,24 @@ interface ReviewInputs {
   slips: readonly DecidedSlip[];
   /** Set while some states are still to be graded. */
   grading: GradingProgress | undefined;
+  recordedPoints: number | undefined;
 }
 
 export function buildReview(
   attempt: RecordedAttempt,
-  { hidesSolution, shorter, slips, grading }: ReviewInputs,
+  { hidesSolution, shorter, slips, grading, recordedPoints }: ReviewInputs,
 ): Omit<AttemptReview, keyof LabAlternatives> {
   const { record, lab, timeline, isInProgress, gradeSeries: grades } = attempt;
   const { steps, events } = timeline;
   const clock = createAttemptClock(timeline, attempt.record.header.exam !== undefined);
+  const points = grades.at(-1)?.points;
+  const isRescored = points !== undefined && recordedPoints !== undefined && points !== recordedPoints;
   return {
     ...record.header,
     inProgress: isInProgress,
     isSubmitted: record.header.exam !== undefined || events.findLast(isChangeOrSubmission)?.type === 'check',
     canRetry: record.isRestorable && steps.length > 0,
-    points: grades.at(-1)?.points ?? null,
+    points: isRescored ? recordedPoints : (points ?? null),
     startPoints: grades[0]?.points ?? null,
     commands: steps.map((step, i) => reviewCommand(step, i, grades, clock)),
     checks: lab.checks
@@ -131,7 +134,10 @@ export function buildReview(
     time: { ...computeTimeBreakdown(timeline, clock, record.header.exam !== undefined), target: lab.minutes * 60_000 },
     faults: hidesSolution || grading ? [] : timeFaults(lab.incident?.faults ?? [], steps, grades, clock),
     solution: hidesSolution ? null : lab.solution,
-    notices: listNotices(attempt, !grading && grades.includes(undefined)),
+    notices: [
+      ...listNotices(attempt, !grading && grades.includes(undefined)),
+      ...(isRescored ? ["This is the recorded score. The commands and checks below are scored by today's rules."] : []),
+    ],
     ...(grading && { grading }),
   };
 }

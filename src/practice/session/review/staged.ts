@@ -1,4 +1,5 @@
 // Results that can be shown at once and are completed by slow jobs, which may run in another process.
+
 import { runCancelable } from '#lib/sim/index.ts';
 import { addressRetry, withoutAnswer } from '../../diagnosis/phrases.ts';
 import type { CheckResult, Lab } from '../../labs/index.ts';
@@ -13,6 +14,7 @@ import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { listAlternatives, listUngradedForMistakes, noAlternatives } from './alternatives.ts';
 import { diagnoseGradedAttempt, readGradedDiagnosis } from './diagnosis.ts';
 import { type AttemptSnapshot, type GradingTarget, RecordedAttempt } from './grading.ts';
+import { findRecordedPoints } from './recordedPoints.ts';
 import { buildReview } from './report.ts';
 import { canHaveSideEffects, findAttemptSideEffects } from './sideEffects.ts';
 import { listDecidedSlips } from './slipRecording.ts';
@@ -206,6 +208,7 @@ export class StagedReview implements StagedResult<AttemptReview> {
       shorter: this.shorter ?? [],
       slips: listDecidedSlips(this.store, attempt, this.diagnosis),
       grading,
+      recordedPoints: findRecordedPoints(attempt, this.store.readProgress()),
     });
     const diagnosis = addressRetry(this.diagnosis?.diagnosis, attempt.id, attempt.lab.id);
     this.review = {

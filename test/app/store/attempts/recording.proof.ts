@@ -311,3 +311,20 @@ it('reports damaged, foreign and full records, and never fails a command', async
   const ids = session.reviews.list().map(({ id }) => id);
   expect([ids.length, ids[0], ids.at(-1)]).toEqual([200, 3, 202]);
 });
+
+it('shows the recorded score of a test that earlier rules have graded', async () => {
+  const user = startLab();
+  await user.type(solve);
+  const { store } = user;
+  const id = store.readProgress().opened?.attempt ?? 0;
+  store.attempts?.append(id, { type: 'check', score: { mode: 'test', points: 94, results: [] } });
+
+  expect(user.review()).toMatchObject({
+    points: 94,
+    commands: [{ points: 70 }],
+    notices: ["This is the recorded score. The commands and checks below are scored by today's rules."],
+  });
+  user.wait(1);
+  await user.type('k delete cm offers -n shop');
+  expect(user.review()).toMatchObject({ points: 0, notices: [] });
+});
