@@ -95,6 +95,11 @@ jobs:
       # On Windows, the test runs every command through PowerShell. It edits with the vim of macOS or of Git for Windows.
       - run: npm run smoke
         if: ${{ !cancelled() }}
+      - name: Run the smoke test with Homebrew's Node.js
+        if: ${{ !cancelled() && runner.os == 'macOS' }}
+        run: |
+          brew install node@26
+          PATH="$(brew --prefix node@26)/bin:$PATH" npm run smoke
       - name: Run the smoke test with the native Vim for Windows
         if: ${{ !cancelled() && runner.os == 'Windows' }}
         shell: pwsh

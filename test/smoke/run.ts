@@ -74,6 +74,22 @@ async function runKubectlInShell(user: Installation): Promise<void> {
   assert.equal(status, 0);
 }
 
+/** These need the data of ICU, which differs between builds of Node.js. */
+function useTimeZones(user: Installation): void {
+  assert.match(
+    run(user, 'kubectl describe node node01'),
+    /^CreationTimestamp: +\w{3}, \d\d \w{3} \d{4} [\d:]{8} [-+]\d{4}$/m,
+  );
+  run(user, 'kubectl create cronjob report --image=busybox --schedule=@daily');
+  const patch = (zone: string) => `kubectl patch cronjob report -p '{"spec": {"timeZone": "${zone}"}}' 2>&1`;
+  const output = run(
+    user,
+    'ssh base bash -s',
+    [patch('PST'), patch('Asia/Seoul'), 'TZ=Asia/Seoul date +%z'].join('\n'),
+  );
+  assert.match(output, /unknown time zone PST\ncronjob\.batch\/report patched\n\+0900\n$/);
+}
+
 async function explainMissingVim(user: Installation): Promise<void> {
   run(user, 'stop');
   await runInTerminal(user, ['tutorial', 'editor'], async ({ see, type }) => {
@@ -111,6 +127,7 @@ try {
     solveWithPipedScript,
     resetFromSubdirectory,
     runKubectlInShell,
+    useTimeZones,
     explainMissingVim,
     editWithRealVim,
   ]) {
