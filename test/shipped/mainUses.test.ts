@@ -83,6 +83,11 @@ it.skipIf(!pty || process.platform === 'win32')(
     child.resize(80, 24);
     screen.resize(80, 24);
     await see(/^.{72}\^G Menu/m);
+    // A window that has shrunk and grown again has the same size, but other lines.
+    screen.write('\x1b[H\x1b[2Jold lines');
+    await see('old lines');
+    child.kill('SIGWINCH');
+    await see(/^(?!.*old lines).*base:\/opt\$/s);
     child.write('\x1b[21~');
     expect(await exit()).toBe(0);
     expect(isAlternate()).toBe(false);

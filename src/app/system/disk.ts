@@ -50,6 +50,8 @@ const diskFullMessage = (path: string): string =>
 const messagesByCode: Readonly<Record<string, (path: string) => string>> = {
   ENOSPC: diskFullMessage,
   EDQUOT: diskFullMessage,
+  EFBIG: (path) =>
+    `could not write ${path}, because it would exceed a limit on the size of files. The file was not changed. Check \`ulimit -f\``,
   EACCES: permissionDeniedMessage,
   EPERM: permissionDeniedMessage,
   EROFS: (path) => `${path} is on a read-only file system. Set CKA_LAB_HOME to a writable directory`,

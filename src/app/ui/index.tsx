@@ -108,7 +108,9 @@ class AppWindow {
     process.on('SIGINT', () => {});
     for (const [signal, status] of Object.entries(terminatingSignals))
       process.on(signal, () => this.close(() => process.exit(status)));
+    // Node.js emits no `resize` if the window has returned to its size, but the terminal has still moved the lines.
     process.stdout.on('resize', this.resize);
+    process.on('SIGWINCH', this.repaint);
     this.terminal.acquire();
     setWaitReporter({
       lock: (holder) => this.showWait(this.app.translate('app.waitingForLock', holder)),
@@ -144,12 +146,14 @@ class AppWindow {
       this.terminal.release();
     }
     process.stdout.off('resize', this.resize);
+    process.off('SIGWINCH', this.repaint);
     this.ink?.unmount();
     then();
   }
 
   private readonly leave = (): void => this.screen.leave();
   private readonly fail = (error: unknown): void => this.close(() => this.failed(error));
+  private readonly repaint = (): void => this.screen.repaint();
   private readonly resize = (): void => {
     this.app.resize(readWindowSize());
     this.screen.repaint();

@@ -34,6 +34,12 @@ it('reports a disk that is still full', () => {
   expect(saveWithLimit('ENOSPC', 0).save).toThrow('the disk is full');
 });
 
+it('names the file that exceeds a size limit', () => {
+  expect(saveWithLimit('EFBIG', 0).save).toThrow(
+    /^could not write .*progress.*, because it would exceed a limit on the size/,
+  );
+});
+
 it('keeps the cache after any other error', () => {
   const { save, listCache } = saveWithLimit('EIO', 1);
   expect(save).toThrow('input/output error');
