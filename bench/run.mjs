@@ -27,7 +27,7 @@ import { controlPlane } from './controlPlane.mjs';
 import { firstStart } from './firstStart.mjs';
 import { help } from './help.mjs';
 import { idle, progress } from './idle.mjs';
-import { memory } from './memory.mjs';
+import { codeCache, memory } from './memory.mjs';
 import { realKubectl, serve } from './serve.mjs';
 import { shell, shellMemory } from './shell.mjs';
 import { tick } from './tick.mjs';
@@ -69,6 +69,7 @@ const scenarios = {
   tick,
   help,
   memory,
+  'code-cache': codeCache,
   idle,
   progress,
   'real-kubectl': realKubectl,

@@ -20,5 +20,14 @@ function use() {
   return words.some((word) => /^(?:start|new|reset|incident)$/.test(word)) ? 'making' : 'command';
 }
 
+/**
+ * V8's flags for a process that runs for long. By default, V8 discards the bytecode of the start before the code cache
+ * is written, which slows every later start. It also keeps more garbage. A single command would only lose by them,
+ * because Node.js rejects the caches of its own modules once a flag has changed.
+ */
+const longRunFlags = '--no-flush-bytecode --semi-space-growth-factor=1 --heap-growing-percent=30 --no-turbofan';
+
 require('./version.js');
-require('./start.js').start('cka-lab.cjs', use());
+const isLongRun = ['app', 'shell', 'background'].includes(use());
+if (isLongRun) require('node:v8').setFlagsFromString(longRunFlags);
+require('./start.js').start('cka-lab.cjs', use(), isLongRun);

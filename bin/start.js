@@ -140,8 +140,14 @@ const classLater = (load) =>
     get: (_, name) => load()[name],
   });
 
-/** `use` selects a separate code cache for each use of a script that needs different functions compiled. */
-exports.start = function start(name, use = '') {
+/** In seconds. V8 discards the bytecode that a process has not used for long, so its cache would be incomplete for good. */
+const maxUptime = 15;
+
+/**
+ * `use` selects a separate code cache for each use of a script that needs different functions compiled. `keepsBytecode` is
+ * set if a flag keeps V8 from discarding any.
+ */
+exports.start = function start(name, use = '', keepsBytecode = false) {
   if (!existsSync(join(dist, name))) endUnbuilt();
   const location = locateCache();
   const loaded = new Map();
@@ -151,7 +157,8 @@ exports.start = function start(name, use = '') {
   const incomplete = new Map();
   // On exit, V8 has compiled every function that the command needed. The background process is killed instead, so it
   // emits the other event after a job.
-  for (const event of ['exit', 'cka-lab:saveCodeCache']) process.on(event, () => saveCaches(location, incomplete));
+  for (const event of ['exit', 'cka-lab:saveCodeCache'])
+    process.on(event, () => (keepsBytecode || process.uptime() < maxUptime) && saveCaches(location, incomplete));
   /** Returns the scripts in a file: either one, or several that are needed together. */
   const read = (path) => {
     const file = join(dist, path);
