@@ -193,6 +193,9 @@ settings:
     examDate:
       label: Exam date
       about: Type the date of your exam, or leave it empty. Mock exams are scheduled before it. Today is {today}.
+    kubernetes:
+      label: Kubernetes version
+      about: Choose the version of your exam. The Linux Foundation's FAQ names it. In December 2026, it was v1.37. An open task, a running exam and the sandbox keep their version. https://docs.linuxfoundation.org/tc-docs/certification/faq-cka-ckad-cks
     minutes:
       label: Minutes per day
       about: Type how long you want to practice each day. An exam, or the first tutorial or lab of a day, can take longer.
@@ -210,6 +213,7 @@ settings:
   options:
     new: New to Kubernetes
     some: Some experience
+    default: Default ({version})
     unicode: Unicode
     ascii: Plain ASCII
     exam-soon: Exam soon
@@ -1771,6 +1775,7 @@ exam:
       one: 'ONLY {count} MINUTE LEFT'
       other: 'ONLY {count} MINUTES LEFT'
     over: TIME IS UP
+  version: Kubernetes v{version} (change in Settings).
   tooMuchWork: The tasks need more time than you have, so choose what to skip.
   browser:
     advice: As in the real exam, look things up on kubernetes.io, starting from each task's links.

@@ -167,6 +167,9 @@ settings:
     examDate:
       label: 시험 날짜
       about: 시험 날짜를 입력하거나 비워 두세요. 시험 전에 모의고사가 배정됩니다. 오늘은 {today}입니다.
+    kubernetes:
+      label: 쿠버네티스 버전
+      about: 응시할 시험의 버전을 고르세요. Linux Foundation의 FAQ에 나와 있으며, 2026년 12월에는 v1.37이었습니다. 열려 있는 과제, 진행 중인 시험, 샌드박스는 기존 버전을 유지합니다. https://docs.linuxfoundation.org/tc-docs/certification/faq-cka-ckad-cks
     minutes:
       label: 하루 학습 시간(분)
       about: 하루에 연습할 시간을 입력하세요. 시험이나 그날의 첫 튜토리얼 또는 랩은 더 오래 걸릴 수 있습니다.
@@ -182,6 +185,7 @@ settings:
   invalidMinutes: '{minimum}에서 {maximum} 사이의 정수를 입력하세요.'
   saved: 설정을 저장했습니다.
   options:
+    default: 기본값 ({version})
     new: 쿠버네티스가 처음
     some: 경험이 조금 있음
     unicode: 유니코드
@@ -1674,6 +1678,7 @@ exam:
     over: 시간 종료
   intro: 문제마다 클러스터가 따로 있습니다. 시험을 마치면 채점되며, 합격선은 66점입니다.
   closedDocs: 실제 시험의 문서에 없는 절은 앱의 문서에서도 닫힙니다.
+  version: 쿠버네티스 v{version} (설정에서 변경).
   tooMuchWork: 다 풀기에는 시간이 부족하니 건너뛸 문제를 고르세요.
   browser:
     advice: 실제 시험처럼 각 문제의 링크에서 시작해 kubernetes.io에서 자료를 찾으세요.

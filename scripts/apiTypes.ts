@@ -1,4 +1,4 @@
-// Generates src/kubernetes/apis/facts/types.d.ts for the newest release, whose types include those of the others.
+// Generates src/kubernetes/apis/facts/types.d.ts for the newest release, whose types include all that the code uses.
 // With --check, only verifies that it is up to date.
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Json } from '#lib/json.ts';
@@ -28,6 +28,7 @@ const plainNameOwners = [
   '.rbac.v1.',
   '.authentication.v1.',
   '.admissionregistration.v1.',
+  '.meta.v1.',
 ];
 
 /** Fields that the schema marks as optional but that validation requires. */

@@ -1,11 +1,12 @@
 // The versions of the current release, for expected output in which the version is incidental.
-import { currentRelease, previousRelease } from '#releases/index.ts';
+import { currentRelease, newestRelease, previousRelease } from '#releases/index.ts';
 
 /** The minor version, such as `1.37`. */
 export const minor = currentRelease.name;
 export const previousMinor = previousRelease(currentRelease).name;
 export const previousPatches = previousRelease(currentRelease).patches.map((patch) => `${previousMinor}.${patch}`);
-export const nextMinor = minor.replace(/\d+$/, (number) => String(Number(number) + 1));
+/** No repository has it. */
+export const nextMinor = newestRelease.name.replace(/\d+$/, (number) => String(Number(number) + 1));
 
 /** The version of a new cluster, such as `1.37.2`. */
 export const version = currentRelease.build.gitVersion.slice(1);

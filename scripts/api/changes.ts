@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { isObject, type Json } from '#lib/json.ts';
 import { openGoPackages } from './goPackages.ts';
 import { type Discovery, readApiData, readJson, releasesDirectory } from './releases.ts';
-import { deriveTypeFacts } from './typeFacts.ts';
+import { deriveTypeFacts, listFeatureGates } from './typeFacts.ts';
 
 const [release, oldRoot, newRoot] = process.argv.slice(2);
 if (!oldRoot || !newRoot) throw new Error('Usage: npx tsx scripts/api/changes.ts RELEASE_DIRECTORY_NAME OLD NEW');
@@ -42,6 +42,7 @@ const names = new Set([...Object.keys(schemas), ...kinds.keys()]);
 const types: Record<string, Json> = {};
 const descriptions: Record<string, Json> = {};
 const mismatches = [];
+const gatedFields = [];
 let compared = 0;
 for (const name of names) {
   if (!isDerived(name)) continue;
@@ -52,6 +53,9 @@ for (const name of names) {
   if (before && !isDeepStrictEqual(before.schema, known)) mismatches.push(name);
   if (before && !after) types[name] = { schema: null };
   if (!after) continue;
+  for (const [field, gates] of listFeatureGates(findNew, name))
+    if (gates.length > 0 && !before?.schema.properties?.[field])
+      gatedFields.push(`${name}.${field}: ${gates.join(', ')}`);
   for (const [, reference = ''] of JSON.stringify(after.schema).matchAll(/"\$ref":"(.*?)"/g)) names.add(reference);
   if (kinds.has(name)) after.schema['x-kubernetes-group-version-kind'] = [kinds.get(name)];
   const { descriptions: texts, ...rest } = createMergePatch(before ?? { goTypes: {} }, after) ?? {};
@@ -67,3 +71,4 @@ for (const [file, entries] of Object.entries({ 'types.json': types, 'description
 }
 console.log(`The rules reproduce ${compared - mismatches.length} of the previous release's ${compared} schemas.`);
 for (const name of mismatches) console.log(`Differs: ${name}`);
+for (const field of gatedFields) console.log(`New field with a feature gate: ${field}`);

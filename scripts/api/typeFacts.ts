@@ -123,6 +123,10 @@ function declaredTypeOf(find: TypeFinder, { type: { wrappers, name } }: GoField)
 const isNullWhenEmpty = ({ omitsEmpty, tags, resolved: { wrappers, name } }: JsonField): boolean =>
   wrappers.length > 0 ? !omitsEmpty : /\.(Micro)?Time$/.test(name) && !tags.json?.includes('omitzero');
 
+/** Returns the feature gates of a type's fields, by field. */
+export const listFeatureGates = (find: TypeFinder, type: string): Map<string, string[]> =>
+  new Map(jsonFieldsOf(find, goName(type)).map(({ name, comment }) => [name, markersOf(comment, 'featureGate')]));
+
 /** Returns the facts about a type by its OpenAPI name, or undefined if the type does not exist. */
 export function deriveTypeFacts(find: TypeFinder, type: string): Json {
   const name = goName(type);

@@ -17,6 +17,16 @@ export interface KubectlFeatures {
   readonly topSelectsPodsByField: boolean;
   /** `cluster-info dump` creates files that only their owner can read. */
   readonly dumpsPrivateFiles: boolean;
+  /** `label` and `annotate` reject --list together with changes, and `label` reports a missing label on standard error. */
+  readonly labelListRejectsChanges: boolean;
+  /** `create ingress` and `create service` reject a rule, an annotation, a backend or a port that they would misread. */
+  readonly createValidatesWholeValues: boolean;
+  /** `create pdb` and `set selector` turn `!=` into `NotIn`. */
+  readonly convertsNotEqualsSelectors: boolean;
+  /** `explain` prints nothing but the error for a field that does not exist. */
+  readonly explainOmitsHeaderOnError: boolean;
+  /** The kuberc has the version `v1`, which `kuberc set` writes. */
+  readonly kubercHasV1: boolean;
 }
 
 export interface ApiServerFeatures {
@@ -30,6 +40,10 @@ export interface ApiServerFeatures {
   readonly detailedCrdTable: boolean;
   /** A list of StorageClasses marks only the one that new PVCs get as `(default)`. */
   readonly marksEffectiveDefaultStorageClass: boolean;
+  /** The error for an update of a StatefulSet names each immutable field. */
+  readonly namesImmutableStatefulSetFields: boolean;
+  /** A custom resource below a minimum of its schema is `Too few` or `Too short` instead of an invalid value. */
+  readonly crdReportsTooFew: boolean;
 }
 
 export interface ComponentFeatures {

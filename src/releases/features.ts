@@ -10,4 +10,6 @@ export interface ReleaseFeatures extends KubectlFeatures, ApiServerFeatures, Com
   readonly kubeadmAcceptsAnyWildcardAddress: boolean;
   /** kubeadm writes `mode: iptables` to a KubeProxyConfiguration that has no mode, and warns about `ipvs`. */
   readonly kubeadmSetsProxyMode: boolean;
+  /** `kubeadm upgrade diff` includes the manifest of a local etcd. */
+  readonly kubeadmDiffsEtcd: boolean;
 }

@@ -5,16 +5,20 @@ import type { Release } from './release.ts';
 import { v1_35 } from './v1.35/index.ts';
 import { v1_36 } from './v1.36/index.ts';
 import { v1_37 } from './v1.37/index.ts';
+import { v1_38 } from './v1.38/index.ts';
 
 export type { BuildInfo, Release } from './release.ts';
 
 /** Oldest first. */
-export const releases: readonly Release[] = [v1_35, v1_36, v1_37];
+export const releases: readonly Release[] = [v1_35, v1_36, v1_37, v1_38];
 
-/** Its API includes the kinds and fields of the others, so code that handles objects of any release can use it. */
+/**
+ * Its API has the kinds of the others, and their fields except for a few alpha ones that nothing sets. Code that handles
+ * objects of any release can therefore use it.
+ */
 export const newestRelease = releases.at(-1) as Release;
 
-/** The default release, which `kubernetes: current` selects. */
+/** The default release, which `kubernetes: current` selects. Change it when the exam moves to a later one. */
 export const currentRelease: Release = v1_37;
 
 /** The release of everything that names none: older saved data, labs without the `kubernetes` key, and recordings. */

@@ -37,4 +37,6 @@ export interface ReleaseTools {
   readonly kubeadm: KubeadmRelease;
   readonly etcd: EtcdRelease;
   readonly helm: HelmRelease;
+  /** The version of the Kustomize in kubectl. */
+  readonly kustomize: string;
 }

@@ -17,9 +17,11 @@ export async function logIn(release: string, profile: 'old' | 'standard' = 'stan
 }
 
 /** Returns the output of the same lines on v1.36 and v1.37. */
-export async function compareReleases(...lines: string[]): Promise<string> {
+export const compareReleases = (...lines: string[]): Promise<string> => runOnEach(['1.36', '1.37'], lines);
+
+export async function runOnEach(releases: string[], lines: string[]): Promise<string> {
   let output = '';
-  for (const release of ['1.36', '1.37']) output += `# v${release}\n${await (await logIn(release))(...lines)}`;
+  for (const release of releases) output += `# v${release}\n${await (await logIn(release))(...lines)}`;
   return output;
 }
 

@@ -1,5 +1,7 @@
 // Every lab, goal, fault, drill and tutorial, in the form that the proofs and `npm run explore` need.
+
 import { readDrills, readIncidentCatalog, readLabs, readTutorials } from '#app/content/labs.ts';
+import { getChosenRelease } from '#app/content/release.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';
 import type { TaskGoal } from '#practice/families/family.ts';
 import { findGoal } from '#practice/families/goalSeeds.ts';
@@ -11,6 +13,7 @@ import {
   drawValues,
   drillToLab,
   type Lab,
+  pinRelease,
   withValues,
 } from '#practice/labs/index.ts';
 import { selectableReleases } from '#releases/index.ts';
@@ -43,15 +46,16 @@ function listVariants(template: Lab): Lab[] {
   ];
 }
 
-const createWrittenTask = (kind: TaskKind, group: string, template: Lab): Task => ({
+/** `read` returns the template for the release that is chosen at the time. */
+const createWrittenTask = (kind: TaskKind, group: string, read: () => Lab): Task => ({
   kind,
-  id: template.id,
+  id: read().id,
   group,
   load(seed) {
-    const variants = listVariants(template);
+    const variants = listVariants(read());
     return variants[seed % variants.length]!;
   },
-  listSeeds: () => [...listVariants(template).keys()],
+  listSeeds: () => [...listVariants(read()).keys()],
 });
 
 /** The last digit of a seed selects the level, and the others are where the search for the goal starts. */
@@ -70,7 +74,7 @@ const createGoalTask = (family: string, goal: TaskGoal): Task => ({
   kind: 'goal',
   id: `${family}/${goal.id}`,
   group: family,
-  load: (seed) => fillFirstValues(generateTask(drawTaskOfGoal(family, goal, seed))),
+  load: (seed) => fillFirstValues(pinRelease(generateTask(drawTaskOfGoal(family, goal, seed)), getChosenRelease())),
   listSeeds: () => [...goal.levels, ...tasksOfShapes(family, goal).map(seedOfGenerated)],
 });
 
@@ -84,12 +88,12 @@ function createFaultTask(id: string): Task {
 }
 
 export const tasks: readonly Task[] = [
-  ...readLabs().map((lab) => createWrittenTask('lab', lab.domain, lab)),
+  ...readLabs().map(({ domain }, i) => createWrittenTask('lab', domain, () => readLabs()[i]!)),
   ...listTaskFamilies().flatMap(({ id, goals }) => goals.map((goal) => createGoalTask(id, goal))),
   ...readIncidentCatalog().faults.map(({ id }) => createFaultTask(id)),
-  ...readDrills().map((drill) => createWrittenTask('drill', 'drills', drillToLab(drill))),
-  ...readTutorials().map((tutorial) => ({
-    ...createWrittenTask('tutorial', 'tutorials', tutorial),
+  ...readDrills().map((_, i) => createWrittenTask('drill', 'drills', () => drillToLab(readDrills()[i]!))),
+  ...readTutorials().map((_, i) => ({
+    ...createWrittenTask('tutorial', 'tutorials', () => readTutorials()[i]!),
     listSeeds: () => [0],
   })),
 ];

@@ -1,5 +1,7 @@
 // Proves a task with all of its scripts, from one setup.
-import { expect, it } from 'vitest';
+
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { currentRelease, releases } from '#releases/index.ts';
 import { expectSentences } from '../practice/why/sentences.ts';
 import { listScriptedTaskIds, type Task, type TaskKind, tasks } from './catalog.ts';
 import { expectSavedDiagnosis, tasksDiagnosedInCi } from './diagnoses.ts';
@@ -53,5 +55,13 @@ export function proveGroup(group: string): void {
       const tags = tasksDiagnosedInCi.includes(id) ? ['diagnoses'] : ['diagnoses', 'nightly'];
       it(`${id} has its saved diagnoses`, { tags }, () => expectSavedDiagnosis(task));
     }
+
+    for (const { name } of releases.slice(releases.indexOf(currentRelease) + 1))
+      it(`${id} on v${name}`, { tags: ['nightly'] }, () => {
+        vi.stubEnv('CKA_LAB_KUBERNETES', name);
+        onTestFinished(() => void vi.unstubAllEnvs());
+        expect(task.load(0).kubernetes).toBe(name);
+        provers[kind](task, 0).prove();
+      });
   }
 }

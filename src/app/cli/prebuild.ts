@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { profileNames } from '#cluster/profiles/names.ts';
 import { errorMessage } from '#lib/errors.ts';
 import { listApplicationDeployments } from '#practice/session/index.ts';
-import { selectableReleases } from '#releases/index.ts';
+import { currentRelease, selectableReleases } from '#releases/index.ts';
 import { describeDeployedCluster } from '../content/deployedClusters.ts';
 import {
   loadDrillGroups,
@@ -46,8 +46,9 @@ function writeContent(directory: string): void {
 
 export function prebuild(directory: string, parts: readonly string[]): void {
   if (parts.includes('content')) writeContent(directory);
+  // The clusters of older releases are created on first use, which keeps the tarball small.
   if (parts.includes('profiles'))
-    for (const release of selectableReleases)
+    for (const release of selectableReleases.slice(selectableReleases.indexOf(currentRelease)))
       for (const profile of profileNames) addPackagedCluster(describeProfileCluster(profile, release));
   if (parts.includes('applications'))
     for (const deployment of listApplicationDeployments(loadIncidentCatalog()))

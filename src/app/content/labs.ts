@@ -133,7 +133,10 @@ function createReleaseReader<Item>(
 
 export const readTutorials = createReleaseReader(
   createContentReader('tutorials', tutorialsDirectory, loadTutorials),
-  (tutorial, release) => withReleaseValues(tutorial, declaredReleaseOf(pinRelease(tutorial, release))),
+  (template, release) => {
+    const tutorial = pinRelease(template, release);
+    return withReleaseValues(tutorial, declaredReleaseOf(tutorial));
+  },
 );
 
 /** All bundled labs. */

@@ -1,5 +1,6 @@
-// Clusters that are simulated once and then stored, so that a new cluster is ready at once. A tarball has all of them,
-// and other builds create each on first use. That needs no lock: every process computes the same cluster, and a file is
+// Clusters that are simulated once and then stored, so that a new cluster is ready at once. A tarball has those of the
+// default and later releases, and any other is created on first use.
+// That needs no lock: every process computes the same cluster, and a file is
 // renamed into place when it is complete.
 
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';

@@ -1,5 +1,6 @@
 // Chooses the Kubernetes release of new clusters and of content that declares `kubernetes: current`.
 import { currentRelease, findSelectableRelease, type Release, selectableReleases } from '#releases/index.ts';
+import { readPreferences } from '../store/preferences.ts';
 
 /** `source` names the flag or variable in the error message. */
 export function parseRelease(text: string, source: string): Release {
@@ -11,8 +12,10 @@ export function parseRelease(text: string, source: string): Release {
   );
 }
 
-/** Returns the release in CKA_LAB_KUBERNETES, or `fallback` if the variable is unset or empty. */
-export function getChosenRelease(fallback = currentRelease): Release {
+/** Returns the release in CKA_LAB_KUBERNETES, or else the one in the settings. An unknown setting is ignored. */
+export function getChosenRelease(): Release {
   const text = process.env.CKA_LAB_KUBERNETES;
-  return text ? parseRelease(text, 'CKA_LAB_KUBERNETES') : fallback;
+  if (text) return parseRelease(text, 'CKA_LAB_KUBERNETES');
+
+  return findSelectableRelease(readPreferences().kubernetes ?? '') ?? currentRelease;
 }

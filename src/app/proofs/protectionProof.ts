@@ -21,6 +21,7 @@ const containerChanges: { readonly [Field in keyof Required<Container>]: Contain
   command: undefined,
   env: [{ name: 'EXTRA', value: '1' }],
   envFrom: [{ configMapRef: { name: 'extra', optional: true } }],
+  hostCgroupNamespace: undefined,
   image: undefined,
   imagePullPolicy: 'Always',
   lifecycle: { preStop: succeeds },

@@ -13,6 +13,8 @@ export interface Preferences {
   language?: string;
   /** False if the user has hidden the Objects panel. */
   objects?: boolean;
+  /** The name of a Kubernetes release. It is set only if the user has chosen one, so that the default follows updates. */
+  kubernetes?: string | undefined;
 }
 
 const preferencesPath = (): string => join(labHome(), 'preferences.json');
@@ -20,12 +22,13 @@ const preferencesPath = (): string => join(labHome(), 'preferences.json');
 /** Returns the defaults if the file is missing or damaged. */
 export function readPreferences(): Preferences {
   try {
-    const { mouse, objects, ascii, language } = JSON.parse(readFileSync(preferencesPath(), 'utf8'));
+    const { mouse, objects, ascii, language, kubernetes } = JSON.parse(readFileSync(preferencesPath(), 'utf8'));
     return {
       mouse: mouse !== false,
       ...(objects === false && { objects }),
       ...(typeof ascii === 'boolean' && { ascii }),
       ...(typeof language === 'string' && { language }),
+      ...(typeof kubernetes === 'string' && { kubernetes }),
     };
   } catch {
     return { mouse: true };

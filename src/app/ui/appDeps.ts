@@ -97,7 +97,7 @@ export interface AppDeps {
   /** Brings the cluster up to date, and handles keys meanwhile. */
   catchUp(): Promise<void>;
   /** The Kubernetes version of new clusters and of the built-in labs. */
-  kubernetes: string;
+  getKubernetesVersion(): string;
   /** `shell` is the one in which the user has typed `cka-lab why`. */
   openWhy(shell?: SavedShell): WhyFunction;
   /** Returns an observer for the cluster in use. */

@@ -16,6 +16,8 @@ type FieldErrorType =
   | 'FieldValueForbidden'
   | 'FieldValueTooLong'
   | 'FieldValueTooMany'
+  | 'FieldValueTooFew'
+  | 'FieldValueTooShort'
   | 'FieldValueTypeInvalid'
   | 'InternalError';
 
@@ -109,6 +111,18 @@ export const tooMany = (at: At, actual: number, max: number): FieldError => ({
   value: actual,
   detail: `must have at most ${max} items`,
 });
+export const tooShort = (at: At, value: string, min: number): FieldError => ({
+  type: 'FieldValueTooShort',
+  field: String(at),
+  value,
+  detail: `must be at least ${min} ${min === 1 ? 'character' : 'characters'}`,
+});
+export const tooFew = (at: At, actual: number, min: number): FieldError => ({
+  type: 'FieldValueTooFew',
+  field: String(at),
+  value: actual,
+  detail: `must have at least ${min} ${min === 1 ? 'item' : 'items'}`,
+});
 /** `supported` is printed in the given order, because upstream sorts it beforehand. */
 export const notSupported = (at: At, value: unknown, supported: readonly string[]): FieldError => ({
   type: 'FieldValueNotSupported',
@@ -126,6 +140,8 @@ const errorTypeLabels: Record<FieldErrorType, string> = {
   FieldValueForbidden: 'Forbidden',
   FieldValueTooLong: 'Too long',
   FieldValueTooMany: 'Too many',
+  FieldValueTooFew: 'Too few',
+  FieldValueTooShort: 'Too short',
   FieldValueTypeInvalid: 'Invalid value',
   InternalError: 'Internal error',
 };
@@ -134,6 +150,7 @@ const withoutValue = new Set<FieldErrorType>([
   'FieldValueRequired',
   'FieldValueForbidden',
   'FieldValueTooLong',
+  'FieldValueTooShort',
   'InternalError',
 ]);
 

@@ -149,7 +149,7 @@ const convertLabelSelector = memoizeFrozen((selector: Json): Selector => {
 });
 
 /** Converts to the equivalent metav1.LabelSelector. Throws for operators that it cannot express. */
-export function toLabelSelector(selector: Selector): Json {
+export function toLabelSelector(selector: Selector, { convertsNotEqualsSelectors = false } = {}): Json {
   const names = Object.fromEntries(Object.entries(expressionOperators).map(([name, operator]) => [operator, name]));
   const matchLabels: Record<string, string> = {};
   const matchExpressions: Json[] = [];
@@ -157,11 +157,12 @@ export function toLabelSelector(selector: Selector): Json {
     if (operator === '=' || operator === '==') matchLabels[key] = values[0] as string;
     else if (operator === 'gt' || operator === 'lt')
       throw new Error(`"${operator}" isn't supported in label selectors`);
-    else if (operator === '!=') throw new Error('"!=" is not a valid label selector operator');
+    else if (operator === '!=' && !convertsNotEqualsSelectors)
+      throw new Error('"!=" is not a valid label selector operator');
     else
       matchExpressions.push({
         key,
-        operator: names[operator],
+        operator: operator === '!=' ? 'NotIn' : names[operator],
         ...(values.length > 0 ? { values: [...values].sort() } : {}),
       });
   }

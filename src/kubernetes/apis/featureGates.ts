@@ -19,6 +19,7 @@ interface GatedField {
 const containers = 'containers|initContainers|ephemeralContainers';
 const probes = `${containers}.livenessProbe|readinessProbe|startupProbe`;
 const fileVolumes = 'configMap|secret|downwardAPI';
+const derivedAttributes = 'devices.requests.exactly|firstAvailable.derivedAttributes';
 const resourceSlices = 'resourceslices.resource.k8s.io';
 
 const gatedFields: readonly GatedField[] = [
@@ -29,6 +30,8 @@ const gatedFields: readonly GatedField[] = [
     gate: 'AtomicWriteVolumeUserFields',
     field: 'volumes.projected.sources.serviceAccountToken|clusterTrustBundle|podCertificate.user',
   },
+  { gate: 'CgroupNamespacesSupport', field: `${containers}.hostCgroupNamespace` },
+  { gate: 'CgroupOptions', field: `${containers}.securityContext.cgroupOptions` },
   { gate: 'ClusterTrustBundleProjection', field: 'volumes.projected.sources.clusterTrustBundle' },
   { gate: 'ContainerStopSignals', field: `${containers}.lifecycle.stopSignal`, emptied: true },
   { gate: 'EmptyDirVolumeMode', field: 'volumes.emptyDir.mode' },
@@ -37,9 +40,29 @@ const gatedFields: readonly GatedField[] = [
   { gate: 'GRPCContainerProbeTLS', field: `${probes}.grpc.mode` },
   { gate: 'H2CContainerProbe', field: `${probes}.httpGet.protocol` },
   { gate: 'H2CContainerProbe', field: `${containers}.lifecycle.postStart|preStop.httpGet.protocol` },
+  { gate: 'NetworkIsolatedPods', field: 'podNetwork' },
   { gate: 'PodCertificateRequest', field: 'volumes.projected.sources.podCertificate' },
+  { gate: 'SecurityProfileOCI', field: 'securityContext.seccompProfile.oci' },
+  { gate: 'SecurityProfileOCI', field: `${containers}.securityContext.seccompProfile.oci` },
   { gate: 'VolumeBindMountOptions', field: `${containers}.volumeMounts.bindMountOptions` },
   { gate: 'CSIVolumeHealth', resource: 'csinodes.storage.k8s.io', field: 'status.storageHealth' },
+  { gate: 'CSIControllerGetNodeInfo', resource: 'csinodes.storage.k8s.io', field: 'spec.driverRegistrations' },
+  { gate: 'DRADerivedAttributes', resource: 'resourceclaims.resource.k8s.io', field: `spec.${derivedAttributes}` },
+  {
+    gate: 'DRADerivedAttributes',
+    resource: 'resourceclaimtemplates.resource.k8s.io',
+    field: `spec.spec.${derivedAttributes}`,
+  },
+  {
+    gate: 'DRADeviceCompatibilityGroups',
+    resource: resourceSlices,
+    field: 'spec.devices.consumesCounters.compatibilityGroups',
+  },
+  {
+    gate: 'DRAExtendedResourceCapacity',
+    resource: 'deviceclasses.resource.k8s.io',
+    field: 'spec.extendedResourceRequest',
+  },
   {
     gate: 'DRANodeAllocatableResources',
     resource: resourceSlices,
@@ -53,7 +76,14 @@ const gatedFields: readonly GatedField[] = [
     resource: 'statefulsets.apps',
     field: 'spec.updateStrategy.rollingUpdate.maxUnavailable',
   },
+  { gate: 'PodFailurePolicyName', resource: 'jobs.batch', field: 'spec.podFailurePolicy.rules.name' },
+  {
+    gate: 'PodFailurePolicyName',
+    resource: 'cronjobs.batch',
+    field: 'spec.jobTemplate.spec.podFailurePolicy.rules.name',
+  },
   { gate: 'VolumeLimitScaling', resource: 'csidrivers.storage.k8s.io', field: 'spec.preventPodSchedulingIfMissing' },
+  { gate: 'WorkloadWithDeployment', resource: 'deployments.apps', field: 'spec.scheduling' },
   { gate: 'WorkloadWithJob', resource: 'jobs.batch', field: 'spec.scheduling' },
   { gate: 'WorkloadWithJob', resource: 'cronjobs.batch', field: 'spec.jobTemplate.spec.scheduling' },
 ];

@@ -11,13 +11,33 @@ const containersOf = ({ containers, initContainers }: Json): Json[] => [
   ...(initContainers ?? []),
 ];
 
-function listPodSpecFields(spec: Json): string[] {
-  return containersOf(spec).flatMap(({ restartPolicyRules, lifecycle, securityContext }) => [
+function listContainerFields(container: Json): string[] {
+  const { restartPolicyRules, lifecycle, securityContext, livenessProbe, readinessProbe, startupProbe } = container;
+  const handlers = [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop];
+  return [
     ...(restartPolicyRules?.length ? ['the container field restartPolicyRules'] : []),
     ...(lifecycle?.stopSignal ? ['the container field lifecycle.stopSignal'] : []),
     ...(securityContext?.procMount === 'Unmasked' ? ['the container field securityContext.procMount'] : []),
-  ]);
+    ...(handlers.some((each) => each?.httpGet?.protocol) ? ['the field httpGet.protocol'] : []),
+    ...(handlers.some((each) => each?.grpc?.mode) ? ['the probe field grpc.mode'] : []),
+  ];
 }
+
+/** A volume, its sources and their items can each name the owner of their files. */
+const namesOwner = (value: Json): boolean =>
+  value?.defaultUser !== undefined ||
+  value?.user !== undefined ||
+  [...(value?.items ?? []), ...(value?.sources ?? []).flatMap(Object.values)].some(namesOwner);
+
+const listVolumeFields = ({ emptyDir, configMap, secret, downwardAPI, projected }: Json): string[] => [
+  ...(emptyDir?.mode === undefined ? [] : ['the volume field emptyDir.mode']),
+  ...([configMap, secret, downwardAPI, projected].some(namesOwner) ? ["the owner of a volume's files"] : []),
+];
+
+const listPodSpecFields = (spec: Json): string[] => [
+  ...containersOf(spec).flatMap(listContainerFields),
+  ...(spec.volumes ?? []).flatMap(listVolumeFields),
+];
 
 /** The fields of `spec`, by resource. */
 const specFields: Readonly<Record<string, readonly string[]>> = {

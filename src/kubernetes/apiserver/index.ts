@@ -135,7 +135,7 @@ export class ApiServer implements Transport, ApiServerServices {
       },
       encryption: () => options.flags().encryption,
     });
-    this.custom = new CustomResources(this.storage);
+    this.custom = new CustomResources(this.storage, () => options.flags().release);
     this.aggregation = new ApiAggregator(this.storage);
     const group = (name: 'roles' | 'clusterroles' | 'rolebindings' | 'clusterrolebindings'): ResourceDefinition =>
       getBuiltIn(`${name}.rbac.authorization.k8s.io`);

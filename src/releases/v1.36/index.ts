@@ -55,5 +55,14 @@ export const v1_36: Release = {
     etcdutlHasTimeout: false,
     kubeadmAcceptsAnyWildcardAddress: false,
     kubeadmSetsProxyMode: false,
+
+    labelListRejectsChanges: false,
+    createValidatesWholeValues: false,
+    convertsNotEqualsSelectors: false,
+    explainOmitsHeaderOnError: false,
+    kubercHasV1: false,
+    namesImmutableStatefulSetFields: false,
+    crdReportsTooFew: false,
+    kubeadmDiffsEtcd: false,
   },
 };

@@ -23,4 +23,5 @@ export const tools: ReleaseTools = {
     },
     apiGroups: {},
   },
+  kustomize: 'v5.8.1',
 };

@@ -35,21 +35,33 @@ export const featureGates: FeatureGateChanges = {
     PLEGOnDemandRelist: true,
     PodReadyToStartContainersCondition: true,
     RelaxedServiceNameValidation: true,
+    WatchCacheInitializationPostStartHook: true,
   },
   removed: [
+    'AnonymousAuthConfigurableEndpoints',
     'AnyVolumeDataSource',
     'APIServerTracing',
+    'AuthorizeNodeWithSelectors',
+    'AuthorizeWithSelectors',
     'BtreeWatchCache',
     'ConsistentListFromCache',
     'GangScheduling',
+    'JobBackoffLimitPerIndex',
+    'JobPodReplacementPolicy',
+    'JobSuccessPolicy',
+    'LogarithmicScaleDown',
     'OrderedNamespaceDeletion',
+    'PodLifecycleSleepAction',
+    'PodLifecycleSleepActionAllowZero',
     'PreventStaticPodAPIReferences',
     'RelaxedDNSSearchValidation',
     'ResilientWatchCacheInitialization',
     'RetryGenerateName',
+    'SchedulerQueueingHints',
     'SidecarContainers',
     'StreamingCollectionEncodingToJSON',
     'StreamingCollectionEncodingToProtobuf',
+    'StructuredAuthenticationConfiguration',
     'WorkloadAwarePreemption',
   ],
 };
@@ -57,6 +69,7 @@ export const featureGates: FeatureGateChanges = {
 export const flags: FlagChanges = {
   kubectl: {
     '': [{ name: 'proxy-url', default: "''" }],
+    annotate: [{ name: 'recursive', short: 'R', default: 'true' }],
     explain: [{ name: 'max-depth', default: '0' }],
     run: [
       {

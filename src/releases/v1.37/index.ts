@@ -1,5 +1,6 @@
-// Kubernetes v1.37, which is derived from the changelog and the source code. See docs/kubernetes-versions.md.
+// Kubernetes v1.37, which is derived from its generated references and its source code. See docs/kubernetes-versions.md.
 import type { BuildInfo, Release } from '../release.ts';
+import { v1_36 } from '../v1.36/index.ts';
 import { apiChanges, featureGates, flags } from './changes.ts';
 import { tools } from './tools.ts';
 
@@ -22,6 +23,7 @@ export const v1_37: Release = {
   featureGates,
   flags,
   features: {
+    ...v1_36.features,
     describesProbeThresholdsByName: true,
     describesStatefulSetPolicies: true,
     runWithoutGenerators: true,
@@ -35,6 +37,7 @@ export const v1_37: Release = {
     hpaNamesTwoRivals: true,
     hpaScaleToZero: true,
     nodeTableHasArchitecture: true,
+    namesImmutableStatefulSetFields: true,
     detailedCrdTable: true,
     marksEffectiveDefaultStorageClass: true,
     safeTcpTuningSysctls: true,

@@ -36,4 +36,5 @@ export const tools: ReleaseTools = {
       'storagemigration.k8s.io': 'v1 v1beta1',
     },
   },
+  kustomize: previous.kustomize,
 };

@@ -1,6 +1,6 @@
 // Tests how the built programs choose the Kubernetes version of the sandbox.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -49,9 +49,22 @@ it.each([
   expect(run('kubectl', 'version')).toContain(`Server Version: v${version}.`);
 });
 
+it('the setting applies after the variable, and a running exam keeps its version', () => {
+  const choose = (kubernetes: string): void => writeFileSync(join(home, 'preferences.json'), JSON.stringify({ kubernetes }));
+  choose('1.38');
+  expect(run('cka-lab', 'cluster new --profile plain --yes')).toContain('Kubernetes version: 1.38.');
+  expect(run('cka-lab', 'cluster new --profile plain --yes', '1.36')).toContain('Kubernetes version: 1.36.');
+
+  choose('1.99');
+  run('cka-lab', 'exam start random --tasks 2 --seed 1 --yes');
+  choose('1.38');
+  const [, host] = /ssh ([\w-]+)/.exec(run('cka-lab', 'exam task 2')) ?? [];
+  expect(run('cka-lab', `ssh ${host} kubectl version`)).toContain('Server Version: v1.37.');
+});
+
 it('rejects an unknown version', () => {
   const error = (program: string, text: string): string =>
-    `${program}: unknown Kubernetes version ${text}. Available versions: 1.36, 1.37, current\nexit 1\n`;
+    `${program}: unknown Kubernetes version ${text}. Available versions: 1.36, 1.37, 1.38, current\nexit 1\n`;
   expect(run('cka-lab', 'cluster new --kubernetes 1.35')).toBe(error('cka-lab', '"1.35" in --kubernetes'));
   expect(run('cka-lab', 'start ca-upgrade-worker', 'latest')).toBe(error('cka-lab', '"latest" in CKA_LAB_KUBERNETES'));
   expect(run('kubectl', 'get pods', '2')).toBe(error('kubectl', '"2" in CKA_LAB_KUBERNETES'));

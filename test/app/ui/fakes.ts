@@ -1,6 +1,7 @@
 // A fake app backend for screen tests: three in-memory labs and a shell that supports two commands.
 
 import { loadTranslations } from '#app/content/translations.ts';
+import type { Preferences } from '#app/store/preferences.ts';
 import type { AppDeps, AppShell, RunningCommandLine, TerminalWindow } from '#app/ui/appDeps.ts';
 import type { CheckResult, DocsPage, Lab, LabScore } from '#practice/labs/index.ts';
 import type { ClusterOverview } from '#practice/live/dashboard/index.ts';
@@ -262,7 +263,7 @@ export function fakeMachine(): AppDeps & {
 } {
   const shell = new FakeShell();
   const clock = { now: 0 };
-  const preferences = { mouse: true };
+  const preferences: Preferences = { mouse: true };
   const dashboard = new FakeDashboard();
   let notify = (): void => {};
   const tutorial = Object.assign(new FakeTutorial(), {
@@ -310,7 +311,7 @@ export function fakeMachine(): AppDeps & {
     dashboard,
     watchTutorial,
     watchObjects: () => () => {},
-    kubernetes: currentRelease.name,
+    getKubernetesVersion: () => preferences.kubernetes ?? currentRelease.name,
     newCluster: () => {},
     listCommandsElsewhere: () => [],
     togglePlaceholders: () => true,

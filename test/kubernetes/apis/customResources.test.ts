@@ -1,4 +1,5 @@
 // Tests the exact error messages for custom resources that violate their schemas.
+
 import { describe, expect, test } from 'vitest';
 import { formatFieldError } from '#kubernetes/apimachinery/fieldErrors.ts';
 import {
@@ -7,6 +8,7 @@ import {
 } from '#kubernetes/apis/apiextensions/customresource/index.ts';
 import { applyCustomDefaults, decodeCustomResource } from '#kubernetes/apis/apiextensions/customresource/structural.ts';
 import type { Json } from '#lib/json.ts';
+import { baselineRelease as release } from '#releases/index.ts';
 
 const string = { type: 'string' };
 const object = (properties: Json, more: Json = {}): Json => ({ type: 'object', properties, ...more });
@@ -35,9 +37,11 @@ const schema = object({
 }) as never;
 
 const errorMessages = (spec: Json, old?: Json) =>
-  validateCustomResource({ spec: { n: 2, ...spec } }, { schema }, old && { spec: { n: 2, ...old } }).errors.map(
-    formatFieldError,
-  );
+  validateCustomResource(
+    { spec: { n: 2, ...spec } },
+    { schema, release },
+    old && { spec: { n: 2, ...old } },
+  ).errors.map(formatFieldError);
 
 describe('custom resource validation', () => {
   const cases: [spec: Json, expected: string[]][] = [
@@ -107,7 +111,7 @@ describe('custom resource updates, cost limits and decoding', () => {
       const spec = { type: 'string', 'x-kubernetes-validations': rules };
       return validateCustomResource(
         { spec: 'x'.repeat(length) },
-        { schema: object({ spec }) as never },
+        { schema: object({ spec }) as never, release },
         undefined,
       ).errors.map(formatFieldError);
     };
@@ -120,9 +124,9 @@ describe('custom resource updates, cost limits and decoding', () => {
     ]);
   });
   test('reports status errors with the status field path', () =>
-    expect(validateCustomResourceStatus({ status: { ok: 'x' } }, { schema }, {}).errors.map(formatFieldError)[0]).toBe(
-      'status.ok: Invalid value: "string": ok in body must be of type boolean: "string"',
-    ));
+    expect(
+      validateCustomResourceStatus({ status: { ok: 'x' } }, { schema, release }, {}).errors.map(formatFieldError)[0],
+    ).toBe('status.ok: Invalid value: "string": ok in body must be of type boolean: "string"'));
   test('applies nested defaults', () => {
     const value: Json = { spec: { n: 2 } };
     applyCustomDefaults(value, schema);

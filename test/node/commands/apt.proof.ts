@@ -79,7 +79,7 @@ it('reports the repository of the next minor version as a limit of the lab, but 
     Reading package lists... Done
     E: Failed to fetch https://pkgs.k8s.io/core:/stable:/vNEXT/deb/InRelease  403  Forbidden
     E: The repository 'https://pkgs.k8s.io/core:/stable:/vNEXT/deb  InRelease' is not signed.
-    cka-lab: the repository https://pkgs.k8s.io/core:/stable:/vNEXT/deb is not simulated. This is a limit of the lab. The lab serves pkgs.k8s.io/core:/stable: for v1.35, v1.36 and v1.37.
+    cka-lab: the repository https://pkgs.k8s.io/core:/stable:/vNEXT/deb is not simulated. This is a limit of the lab. The lab serves pkgs.k8s.io/core:/stable: for v1.35, v1.36, v1.37 and v1.38.
     100
     Err:1 https://pkgs.k8s.io/core:/stable:/v1.73/deb  InRelease
       403  Forbidden

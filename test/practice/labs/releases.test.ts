@@ -102,8 +102,8 @@ describe('the kubernetes key', () => {
   });
 
   it.each([
-    [`kubernetes: 1.35\n${patches}`, '13:13: must be one of 1.36, 1.37'],
-    [`kubernetes: latest\n${patches}`, '13:13: must be one of current, 1.36, 1.37'],
+    [`kubernetes: 1.35\n${patches}`, '13:13: must be one of 1.36, 1.37, 1.38'],
+    [`kubernetes: latest\n${patches}`, '13:13: must be one of current, 1.36, 1.37, 1.38'],
     ['values: {patch: [a, b]}', '8:20: __K8S_PREVIOUS_VERSION__ requires the kubernetes key'],
   ])('reports an error for %j', (more, error) => {
     expect(() => load(more)).toThrow(new LabError([`labs/storage/demo/lab.yaml:${error}`]));
@@ -118,3 +118,10 @@ it('an attempt that was saved without a release stays on 1.36, also after a rese
   expect(session.current()?.lab.task).toBe('Install 1.36.2.');
   expect([session.reset().lab.task, version()]).toEqual(['Install 1.36.2.', '1.36']);
 });
+
+it.each(releases.slice(1))(
+  'v$name has a patch release above that of a new cluster, for tasks that upgrade',
+  ({ name, build, patches }) => {
+    expect(patches[0]).toBeGreaterThan(Number(build.gitVersion.slice(`v${name}.`.length)));
+  },
+);

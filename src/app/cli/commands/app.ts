@@ -92,7 +92,8 @@ async function saveReport(report: ExamReport, translations: Translations): Promi
  * loaded only once.
  */
 export function createAppEnvironment(language?: string, createStore = createDiskSessionStore): AppDeps {
-  const release = getChosenRelease();
+  // An unknown version fails before the first frame.
+  getChosenRelease();
   const lease = openUserLab(reconcilesPerWrite);
 
   // Translations load on first use, but an explicit language loads now so that an unknown one fails immediately.
@@ -116,7 +117,7 @@ export function createAppEnvironment(language?: string, createStore = createDisk
       if (isIdle) releaseMemory();
     },
     catchUp: () => catchUpInSlices(lease),
-    kubernetes: release.name,
+    getKubernetesVersion: () => getChosenRelease().name,
     observeCluster: () => new ClusterPoller(lease),
     readLastRequest: () => readLastRequest(lease),
     openDashboard: (changed) => new Dashboard(lease, changed),
@@ -130,7 +131,7 @@ export function createAppEnvironment(language?: string, createStore = createDisk
       lease.transact(() => {
         session.refuseWhenBusy();
         if (options?.keepsProfile) recreateCluster(lease);
-        else resetCluster(lease, 'standard', release);
+        else resetCluster(lease, 'standard', getChosenRelease());
         session.saveTerminal(newTerminal());
       }),
     openTabs: createTabsOpener(lease, session),

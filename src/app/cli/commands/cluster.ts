@@ -41,7 +41,7 @@ export const cluster: AddCommand = (program) => {
     )
     .option(
       '--kubernetes <version>',
-      `Kubernetes version: ${selectableReleases.map(({ name }) => name).join(', ')} or current (default: current, env: CKA_LAB_KUBERNETES)`,
+      `Kubernetes version: ${selectableReleases.map(({ name }) => name).join(', ')} or current (default: as in Settings, env: CKA_LAB_KUBERNETES)`,
     )
     .option('--placeholders', 'run a placeholder for each image that is not simulated')
     .addOption(createYesOption())

@@ -1,9 +1,11 @@
 // Locates and parses the kuberc file, which holds the user's kubectl preferences. Mirrors kubectl/pkg/kuberc.
+
 import { errorCode, errorMessage, tryOr, withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { type Json, mapValues } from '#lib/json.ts';
 import { parseYaml, splitYamlDocuments } from '#lib/yaml/yaml.ts';
 import type { KubectlEnvironment } from '../environment.ts';
+import { clientReleaseOf } from '../environment.ts';
 import { readYamlText } from '../textFiles.ts';
 
 export interface KubercOption {
@@ -24,8 +26,14 @@ export interface KubercPreferences {
   aliases: readonly KubercAlias[];
 }
 
-export const apiVersion = 'kubectl.config.k8s.io/v1beta1';
 const alphaApiVersion = 'kubectl.config.k8s.io/v1alpha1';
+
+/** The versions that this kubectl reads. It writes the first. */
+export const listKubercVersions = (environment: KubectlEnvironment): string[] => [
+  ...(clientReleaseOf(environment).features.kubercHasV1 ? ['kubectl.config.k8s.io/v1'] : []),
+  'kubectl.config.k8s.io/v1beta1',
+  alphaApiVersion,
+];
 
 /** Returns the file's path and whether it was specified explicitly; undefined if KUBERC=off. */
 export function kubercFile(
@@ -107,8 +115,8 @@ const hasStringFields = (entry: Json, ...fields: readonly string[]): boolean =>
   entry !== null && typeof entry === 'object' && fields.every((field) => isOptionalString(entry[field]));
 
 /** Whether the document is a Preference with correctly typed fields. For example, `default: true` is not a string. */
-function isPreference(document: Json): boolean {
-  if (document?.kind !== 'Preference' || ![apiVersion, alphaApiVersion].includes(document.apiVersion)) return false;
+function isPreference(document: Json, versions: readonly string[]): boolean {
+  if (document?.kind !== 'Preference' || !versions.includes(document.apiVersion)) return false;
   const hasOptions = (entry: Json): boolean =>
     isListOf(entry.options ?? entry.flags, (option) => hasStringFields(option, 'name', 'default'));
   const isDefault = (entry: Json): boolean => hasStringFields(entry, 'command') && hasOptions(entry);
@@ -121,9 +129,12 @@ function isPreference(document: Json): boolean {
 }
 
 /** Returns the first Preference document; undefined for an empty file. */
-function findPreferenceDocument(path: string, text: string): Json | undefined {
+function findPreferenceDocument(path: string, environment: KubectlEnvironment): Json | undefined {
+  const text = readYamlText(environment, path);
   const documents = splitYamlDocuments(text).filter((document) => document.trim() !== '');
-  const found = documents.map((document) => tryOr(() => parseYaml(document), undefined)).find(isPreference);
+  const found = documents
+    .map((document) => tryOr(() => parseYaml(document), undefined))
+    .find((document) => isPreference(document, listKubercVersions(environment)));
   if (!found && documents.length > 0)
     throw new Error(`no valid preferences found in ${path}, use --v=5 to see details`);
   return found;
@@ -157,7 +168,7 @@ export function readPreferences(
 
   let raw: Json | undefined;
   try {
-    raw = findPreferenceDocument(file.path, readYamlText(environment, file.path));
+    raw = findPreferenceDocument(file.path, environment);
   } catch (error) {
     if (file.explicit) throw new Error(`kuberc error kuberc: ${errorMessage(error)}`);
     if (errorCode(error) !== 'ENOENT')

@@ -1,11 +1,11 @@
 // kubectl version: prints the versions of kubectl, its built-in Kustomize, and the server.
+
 import type { Json } from '#lib/json.ts';
 import { toJson, toYaml } from '#lib/yaml/yaml.ts';
 import type { KubectlCall, KubectlVerb } from '../call.ts';
+import { clientReleaseOf } from '../environment.ts';
 import { CommandError } from '../errors.ts';
 import { clientVersionInfo } from '../serverVersion.ts';
-
-const kustomizeVersion = 'v5.8.1';
 
 function print(call: KubectlCall, versions: Json): void {
   const output = call.flags.string('output');
@@ -36,7 +36,10 @@ export const version: KubectlVerb = {
     if (output !== '' && output !== 'yaml' && output !== 'json')
       throw new CommandError("--output must be 'yaml' or 'json'");
 
-    const versions: Json = { clientVersion: clientVersionInfo(call.environment), kustomizeVersion };
+    const versions: Json = {
+      clientVersion: clientVersionInfo(call.environment),
+      kustomizeVersion: clientReleaseOf(call.environment).tools.kustomize,
+    };
     let failure: unknown;
     if (!call.flags.bool('client')) {
       call.factory.access();

@@ -129,7 +129,7 @@ export interface ParamKind {
 export interface ParamRef {
   name?: string;
   namespace?: string;
-  parameterNotFoundAction?: string;
+  parameterNotFoundAction: string;
   selector?: LabelSelector;
 }
 
@@ -347,6 +347,7 @@ export interface DeploymentSpec {
   selector: LabelSelector;
   strategy?: DeploymentStrategy;
   template: PodTemplateSpec;
+  scheduling?: DeploymentSchedulingConfiguration;
 }
 
 export interface DeploymentStatus {
@@ -575,7 +576,7 @@ export interface NonResourceAttributes {
 
 export interface NonResourceRule {
   nonResourceURLs?: string[];
-  verbs: string[];
+  verbs?: string[] | null;
 }
 
 export interface ResourceAttributes {
@@ -594,7 +595,7 @@ export interface ResourceRule {
   apiGroups?: string[];
   resourceNames?: string[];
   resources?: string[];
-  verbs: string[];
+  verbs?: string[] | null;
 }
 
 export interface SelfSubjectAccessReview {
@@ -608,6 +609,7 @@ export interface SelfSubjectAccessReview {
 export interface SelfSubjectAccessReviewSpec {
   nonResourceAttributes?: NonResourceAttributes;
   resourceAttributes?: ResourceAttributes;
+  authorizationOptions?: AuthorizationOptions;
 }
 
 export interface SelfSubjectRulesReview {
@@ -619,7 +621,7 @@ export interface SelfSubjectRulesReview {
 }
 
 export interface SelfSubjectRulesReviewSpec {
-  namespace?: string;
+  namespace: string;
 }
 
 export interface SubjectAccessReview {
@@ -637,20 +639,22 @@ export interface SubjectAccessReviewSpec {
   resourceAttributes?: ResourceAttributes;
   uid?: string;
   user?: string;
+  authorizationOptions?: AuthorizationOptions;
 }
 
 export interface SubjectAccessReviewStatus {
-  allowed: boolean;
+  allowed?: boolean;
   denied?: boolean;
   evaluationError?: string;
   reason?: string;
+  conditionalDecision?: ConditionsAwareDecision;
 }
 
 export interface SubjectRulesReviewStatus {
   evaluationError?: string;
-  incomplete: boolean;
-  nonResourceRules: NonResourceRule[];
-  resourceRules: ResourceRule[];
+  incomplete?: boolean;
+  nonResourceRules?: NonResourceRule[] | null;
+  resourceRules?: ResourceRule[] | null;
 }
 
 export interface V1CrossVersionObjectReference {
@@ -683,8 +687,8 @@ export interface V1HorizontalPodAutoscalerSpec {
 
 export interface V1HorizontalPodAutoscalerStatus {
   currentCPUUtilizationPercentage?: number;
-  currentReplicas: number;
-  desiredReplicas: number;
+  currentReplicas?: number;
+  desiredReplicas?: number;
   lastScaleTime?: string;
   observedGeneration?: number;
 }
@@ -713,9 +717,9 @@ export interface ContainerResourceMetricSource {
 }
 
 export interface ContainerResourceMetricStatus {
-  container: string;
-  current: MetricValueStatus;
-  name: string;
+  container?: string;
+  current?: MetricValueStatus;
+  name?: string;
 }
 
 export interface CrossVersionObjectReference {
@@ -730,8 +734,8 @@ export interface ExternalMetricSource {
 }
 
 export interface ExternalMetricStatus {
-  current: MetricValueStatus;
-  metric: MetricIdentifier;
+  current?: MetricValueStatus;
+  metric?: MetricIdentifier;
 }
 
 export interface HPAScalingPolicy {
@@ -764,8 +768,8 @@ export interface HorizontalPodAutoscalerCondition {
   lastTransitionTime?: string | null;
   message?: string;
   reason?: string;
-  status: string;
-  type: string;
+  status?: string;
+  type?: string;
   observedGeneration?: number;
 }
 
@@ -788,7 +792,7 @@ export interface HorizontalPodAutoscalerStatus {
   conditions?: HorizontalPodAutoscalerCondition[];
   currentMetrics?: MetricStatus[] | null;
   currentReplicas?: number;
-  desiredReplicas: number;
+  desiredReplicas?: number;
   lastScaleTime?: string;
   observedGeneration?: number;
 }
@@ -813,7 +817,7 @@ export interface MetricStatus {
   object?: ObjectMetricStatus;
   pods?: PodsMetricStatus;
   resource?: ResourceMetricStatus;
-  type: string;
+  type?: string;
 }
 
 export interface MetricTarget {
@@ -836,9 +840,9 @@ export interface ObjectMetricSource {
 }
 
 export interface ObjectMetricStatus {
-  current: MetricValueStatus;
-  describedObject: CrossVersionObjectReference;
-  metric: MetricIdentifier;
+  current?: MetricValueStatus;
+  describedObject?: CrossVersionObjectReference;
+  metric?: MetricIdentifier;
 }
 
 export interface PodsMetricSource {
@@ -847,8 +851,8 @@ export interface PodsMetricSource {
 }
 
 export interface PodsMetricStatus {
-  current: MetricValueStatus;
-  metric: MetricIdentifier;
+  current?: MetricValueStatus;
+  metric?: MetricIdentifier;
 }
 
 export interface ResourceMetricSource {
@@ -857,8 +861,8 @@ export interface ResourceMetricSource {
 }
 
 export interface ResourceMetricStatus {
-  current: MetricValueStatus;
-  name: string;
+  current?: MetricValueStatus;
+  name?: string;
 }
 
 export interface CronJob {
@@ -906,8 +910,8 @@ export interface JobCondition {
   lastTransitionTime?: string | null;
   message?: string;
   reason?: string;
-  status: string;
-  type: string;
+  status?: string;
+  type?: string;
 }
 
 export interface JobList {
@@ -957,7 +961,7 @@ export interface JobTemplateSpec {
 }
 
 export interface PodFailurePolicy {
-  rules: PodFailurePolicyRule[];
+  rules?: PodFailurePolicyRule[] | null;
 }
 
 export interface PodFailurePolicyOnExitCodesRequirement {
@@ -975,6 +979,7 @@ export interface PodFailurePolicyRule {
   action: 'Count' | 'FailIndex' | 'FailJob' | 'Ignore';
   onExitCodes?: PodFailurePolicyOnExitCodesRequirement;
   onPodConditions?: PodFailurePolicyOnPodConditionsPattern[];
+  name?: string;
 }
 
 export interface SuccessPolicy {
@@ -1022,7 +1027,7 @@ export interface CertificateSigningRequestSpec {
   request: string;
   signerName: string;
   uid?: string;
-  usages?: ('any' | 'cert sign' | 'client auth' | 'code signing' | 'content commitment' | 'crl sign' | 'data encipherment' | 'decipher only' | 'digital signature' | 'email protection' | 'encipher only' | 'ipsec end system' | 'ipsec tunnel' | 'ipsec user' | 'key agreement' | 'key encipherment' | 'microsoft sgc' | 'netscape sgc' | 'ocsp signing' | 's/mime' | 'server auth' | 'signing' | 'timestamping')[];
+  usages: ('any' | 'cert sign' | 'client auth' | 'code signing' | 'content commitment' | 'crl sign' | 'data encipherment' | 'decipher only' | 'digital signature' | 'email protection' | 'encipher only' | 'ipsec end system' | 'ipsec tunnel' | 'ipsec user' | 'key agreement' | 'key encipherment' | 'microsoft sgc' | 'netscape sgc' | 'ocsp signing' | 's/mime' | 'server auth' | 'signing' | 'timestamping')[];
   username?: string;
 }
 
@@ -1274,6 +1279,7 @@ export interface Container {
   volumeDevices?: VolumeDevice[];
   volumeMounts?: VolumeMount[];
   workingDir?: string;
+  hostCgroupNamespace?: boolean;
 }
 
 export interface ContainerExtendedResourceRequest {
@@ -1466,10 +1472,11 @@ export interface EphemeralContainer {
   volumeDevices?: VolumeDevice[];
   volumeMounts?: VolumeMount[];
   workingDir?: string;
+  hostCgroupNamespace?: boolean;
 }
 
 export interface EphemeralVolumeSource {
-  volumeClaimTemplate?: PersistentVolumeClaimTemplate;
+  volumeClaimTemplate: PersistentVolumeClaimTemplate;
 }
 
 export interface Event {
@@ -1616,7 +1623,7 @@ export interface ISCSIPersistentVolumeSource {
   initiatorName?: string;
   iqn: string;
   iscsiInterface?: string;
-  lun: number;
+  lun?: number;
   portals?: string[];
   readOnly?: boolean;
   secretRef?: SecretReference;
@@ -1630,7 +1637,7 @@ export interface ISCSIVolumeSource {
   initiatorName?: string;
   iqn: string;
   iscsiInterface?: string;
-  lun: number;
+  lun?: number;
   portals?: string[];
   readOnly?: boolean;
   secretRef?: LocalObjectReference;
@@ -1720,7 +1727,7 @@ export interface LocalVolumeSource {
 }
 
 export interface ModifyVolumeStatus {
-  status: 'InProgress' | 'Infeasible' | 'Pending';
+  status?: 'InProgress' | 'Infeasible' | 'Pending';
   targetVolumeAttributesClassName?: string;
 }
 
@@ -1780,13 +1787,6 @@ export interface NodeAffinity {
   requiredDuringSchedulingIgnoredDuringExecution?: NodeSelector;
 }
 
-export interface NodeAllocatableResourceClaimStatus {
-  containers?: string[];
-  resourceClaimName: string;
-  mapping?: NodeAllocatableMappedResources[];
-  overhead?: NodeAllocatableOverheadResources[];
-}
-
 export interface NodeCondition {
   lastHeartbeatTime?: string | null;
   lastTransitionTime?: string | null;
@@ -1830,6 +1830,7 @@ export interface NodeRuntimeHandler {
 export interface NodeRuntimeHandlerFeatures {
   recursiveReadOnlyMounts?: boolean;
   userNamespaces?: boolean;
+  cgroupNamespaces?: boolean;
 }
 
 export interface NodeSelector {
@@ -1891,6 +1892,7 @@ export interface NodeSystemInfo {
   osImage: string;
   swap?: NodeSwapStatus;
   systemUUID: string;
+  runningInUserNamespace?: boolean;
 }
 
 export interface ObjectFieldSelector {
@@ -2189,6 +2191,7 @@ export interface PodSpec {
   topologySpreadConstraints?: TopologySpreadConstraint[];
   volumes?: Volume[];
   evictionResponders?: EvictionResponder[];
+  podNetwork?: 'Default' | 'Isolated';
 }
 
 export interface PodStatus {
@@ -2201,7 +2204,6 @@ export interface PodStatus {
   hostIPs?: HostIP[];
   initContainerStatuses?: ContainerStatus[];
   message?: string;
-  nodeAllocatableResourceClaimStatuses?: NodeAllocatableResourceClaimStatus[];
   nominatedNodeName?: string;
   observedGeneration?: number;
   phase?: 'Failed' | 'Pending' | 'Running' | 'Succeeded' | 'Unknown';
@@ -2213,7 +2215,8 @@ export interface PodStatus {
   resourceClaimStatuses?: PodResourceClaimStatus[];
   resources?: ResourceRequirements;
   startTime?: string;
-  volumeHealth?: PodVolumeHealth[];
+  extraNodeAllocatableResources?: ExtraNodeAllocatableResource[];
+  volumeStatuses?: PodVolumeStatus[];
 }
 
 export interface PodTemplate {
@@ -2407,12 +2410,12 @@ export interface ScaleIOPersistentVolumeSource {
   gateway: string;
   protectionDomain?: string;
   readOnly?: boolean;
-  secretRef: SecretReference;
+  secretRef?: SecretReference | null;
   sslEnabled?: boolean;
   storageMode?: string;
   storagePool?: string;
   system: string;
-  volumeName?: string;
+  volumeName: string;
 }
 
 export interface ScaleIOVolumeSource {
@@ -2420,12 +2423,12 @@ export interface ScaleIOVolumeSource {
   gateway: string;
   protectionDomain?: string;
   readOnly?: boolean;
-  secretRef: LocalObjectReference;
+  secretRef?: LocalObjectReference | null;
   sslEnabled?: boolean;
   storageMode?: string;
   storagePool?: string;
   system: string;
-  volumeName?: string;
+  volumeName: string;
 }
 
 export interface ScopeSelector {
@@ -2440,7 +2443,8 @@ export interface ScopedResourceSelectorRequirement {
 
 export interface SeccompProfile {
   localhostProfile?: string;
-  type: 'Localhost' | 'RuntimeDefault' | 'Unconfined';
+  type: 'Localhost' | 'OCI' | 'RuntimeDefault' | 'Unconfined';
+  oci?: SecurityProfileOCI;
 }
 
 export interface Secret {
@@ -2503,6 +2507,7 @@ export interface SecurityContext {
   seLinuxOptions?: SELinuxOptions;
   seccompProfile?: SeccompProfile;
   windowsOptions?: WindowsSecurityContextOptions;
+  cgroupOptions?: CgroupOptions;
 }
 
 export interface Service {
@@ -2592,7 +2597,7 @@ export interface StorageOSPersistentVolumeSource {
   fsType?: string;
   readOnly?: boolean;
   secretRef?: ObjectReference;
-  volumeName?: string;
+  volumeName: string;
   volumeNamespace?: string;
 }
 
@@ -2600,7 +2605,7 @@ export interface StorageOSVolumeSource {
   fsType?: string;
   readOnly?: boolean;
   secretRef?: LocalObjectReference;
-  volumeName?: string;
+  volumeName: string;
   volumeNamespace?: string;
 }
 
@@ -2721,7 +2726,7 @@ export interface VolumeMountStatus {
 }
 
 export interface VolumeNodeAffinity {
-  required?: NodeSelector;
+  required: NodeSelector;
 }
 
 export interface VolumeProjection {
@@ -2815,7 +2820,7 @@ export interface ForZone {
 }
 
 export interface EventsEvent {
-  action?: string;
+  action: string;
   apiVersion: string;
   deprecatedCount?: number;
   deprecatedFirstTimestamp?: string | null;
@@ -2825,13 +2830,13 @@ export interface EventsEvent {
   kind: string;
   metadata: StoredObjectMeta;
   note?: string;
-  reason?: string;
+  reason: string;
   regarding?: ObjectReference;
   related?: ObjectReference;
-  reportingController?: string;
-  reportingInstance?: string;
+  reportingController: string;
+  reportingInstance: string;
   series?: EventsEventSeries;
-  type?: string;
+  type: string;
 }
 
 export interface EventsEventList {
@@ -3052,7 +3057,7 @@ export interface IngressClassParametersReference {
 }
 
 export interface IngressClassSpec {
-  controller?: string;
+  controller: string;
   parameters?: IngressClassParametersReference;
 }
 
@@ -3075,8 +3080,8 @@ export interface IngressLoadBalancerStatus {
 
 export interface IngressPortStatus {
   error?: string;
-  port: number;
-  protocol: 'SCTP' | 'TCP' | 'UDP';
+  port?: number;
+  protocol?: 'SCTP' | 'TCP' | 'UDP';
 }
 
 export interface IngressRule {
@@ -3369,6 +3374,7 @@ export interface CapacityRequirements {
 
 export interface Counter {
   value: string;
+  consumptionPolicy?: CapacityRequestPolicy;
 }
 
 export interface CounterSet {
@@ -3452,6 +3458,7 @@ export interface DeviceClassSpec {
   config?: DeviceClassConfiguration[];
   extendedResourceName?: string;
   selectors?: DeviceSelector[];
+  extendedResourceRequest?: ExtendedResourceRequest;
 }
 
 export interface DeviceConstraint {
@@ -3462,7 +3469,8 @@ export interface DeviceConstraint {
 
 export interface DeviceCounterConsumption {
   counterSet: string;
-  counters: Record<string, Counter>;
+  counters: Record<string, CounterRequirement>;
+  compatibilityGroups?: string[];
 }
 
 export interface DeviceRequest {
@@ -3483,6 +3491,7 @@ export interface DeviceRequestAllocationResult {
   shareID?: string;
   tolerations?: DeviceToleration[];
   skipNodeOperations?: ('*' | 'NodePrepareResources' | 'NodeUnprepareResources')[];
+  consumedCounters?: CounterSetConsumption[];
 }
 
 export interface DeviceSelector {
@@ -3497,6 +3506,7 @@ export interface DeviceSubRequest {
   name: string;
   selectors?: DeviceSelector[];
   tolerations?: DeviceToleration[];
+  derivedAttributes?: DeviceDerivedAttribute[];
 }
 
 export interface DeviceTaint {
@@ -3522,6 +3532,7 @@ export interface ExactDeviceRequest {
   deviceClassName: string;
   selectors?: DeviceSelector[];
   tolerations?: DeviceToleration[];
+  derivedAttributes?: DeviceDerivedAttribute[];
 }
 
 export interface NetworkDeviceData {
@@ -3687,7 +3698,8 @@ export interface CSINodeList {
 }
 
 export interface CSINodeSpec {
-  drivers: CSINodeDriver[] | null;
+  drivers?: CSINodeDriver[] | null;
+  driverRegistrations?: CSINodeDriverRegistration[];
 }
 
 export interface CSIStorageCapacity {
@@ -3728,7 +3740,7 @@ export interface StorageClassList {
 }
 
 export interface StorageTokenRequest {
-  audience: string;
+  audience?: string;
   expirationSeconds?: number;
 }
 
@@ -3760,7 +3772,7 @@ export interface VolumeAttachmentSpec {
 
 export interface VolumeAttachmentStatus {
   attachError?: VolumeError;
-  attached: boolean;
+  attached?: boolean;
   attachmentMetadata?: Record<string, string>;
   detachError?: VolumeError;
 }
@@ -3770,7 +3782,7 @@ export interface VolumeAttributesClass {
   driverName: string;
   kind: string;
   metadata: StoredObjectMeta;
-  parameters?: Record<string, string>;
+  parameters: Record<string, string>;
 }
 
 export interface VolumeAttributesClassList {
@@ -3985,7 +3997,7 @@ export interface APIResourceList {
 
 export interface Condition {
   lastTransitionTime: string | null;
-  message: string;
+  message?: string;
   observedGeneration?: number;
   reason: string;
   status: string;
@@ -4188,36 +4200,24 @@ export interface EvictionResponder {
   priority: number;
 }
 
-export interface NodeAllocatableMappedResources {
-  name: string;
-  quantity: string;
-}
-
-export interface NodeAllocatableOverheadResources {
-  name: string;
-  perContainer?: string;
-  perPod?: string;
-}
-
 export interface NodePodPreemptionPolicy {
   disableResizePreemption?: string[];
-}
-
-export interface PodVolumeHealth {
-  healthConditions?: VolumeHealthCondition[];
-  lastTransitionTime?: string | null;
-  name: string;
 }
 
 export interface VolumeHealthCondition {
   message?: string;
   reason: string;
-  status: 'DataLoss' | 'Degraded' | 'Inaccessible';
+  status: 'DataLoss' | 'Degraded' | 'Healthy' | 'Inaccessible' | 'Unknown';
 }
 
 export interface VolumeHealthStatus {
   healthConditions?: VolumeHealthCondition[];
   lastTransitionTime?: string | null;
+}
+
+export interface DeviceDerivedAttribute {
+  expression: string;
+  name: string;
 }
 
 export interface DeviceTaintRule {
@@ -4248,6 +4248,7 @@ export interface DeviceTaintSelector {
   device?: string;
   driver?: string;
   pool?: string;
+  all?: boolean;
 }
 
 export interface NodeAllocatableMapping {
@@ -4270,30 +4271,6 @@ export interface TopologyConstraint {
   key: string;
 }
 
-export interface WorkloadPodGroupDisruptionMode {
-  all?: Json;
-  single?: Json;
-}
-
-export interface WorkloadPodGroupGangSchedulingPolicy {
-  minCount?: number;
-}
-
-export interface WorkloadPodGroupResourceClaim {
-  name: string;
-  resourceClaimName?: string;
-  resourceClaimTemplateName?: string;
-}
-
-export interface WorkloadPodGroupSchedulingConstraints {
-  topology?: TopologyConstraint[];
-}
-
-export interface WorkloadPodGroupSchedulingPolicy {
-  basic?: Json;
-  gang?: WorkloadPodGroupGangSchedulingPolicy;
-}
-
 export interface CSINodeStatus {
   storageHealth?: StorageHealth[];
 }
@@ -4308,7 +4285,7 @@ export interface StorageHealthCondition {
   lastTransitionTime?: string | null;
   message?: string;
   reason: string;
-  status: 'StorageDegraded' | 'StorageUnreachable';
+  status: 'StorageDegraded' | 'StorageHealthUnknown' | 'StorageHealthy' | 'StorageUnreachable';
   volumeMode?: 'Block' | 'Filesystem';
 }
 
@@ -4339,6 +4316,126 @@ export interface StorageVersionMigrationStatus {
 export interface GroupResource {
   group: string;
   resource: string;
+}
+
+export interface DeploymentSchedulingConfiguration {
+  disruptionMode?: WorkloadPodGroupDisruptionMode;
+  resourceClaims?: WorkloadPodGroupResourceClaim[];
+  schedulingConstraints?: WorkloadPodGroupSchedulingConstraints;
+  schedulingPolicy?: WorkloadPodGroupSchedulingPolicy;
+}
+
+export interface AuthorizationOptions {
+  handledDecisionTypes: ('Allow' | 'ConditionsMap' | 'Deny' | 'NoOpinion' | 'Union')[];
+}
+
+export interface AuthorizationCondition {
+  condition?: string;
+  description?: string;
+  id: string;
+  type?: string;
+}
+
+export interface ConditionsAwareDecision {
+  allow?: UnconditionalDecision;
+  conditionsMap?: ConditionsMap;
+  deny?: UnconditionalDecision;
+  noOpinion?: UnconditionalDecision;
+  type: 'Allow' | 'ConditionsMap' | 'Deny' | 'NoOpinion' | 'Union';
+  union?: NamedConditionsAwareDecision[];
+}
+
+export interface ConditionsMap {
+  allowConditions?: AuthorizationCondition[];
+  denyConditions?: AuthorizationCondition[];
+  noOpinionConditions?: AuthorizationCondition[];
+}
+
+export interface NamedConditionsAwareDecision {
+  authorizerName: string;
+  decision: ConditionsAwareDecision;
+}
+
+export interface UnconditionalDecision {
+  evaluationError?: string;
+  reason?: string;
+}
+
+export interface CgroupOptions {
+  mountMode?: 'ReadOnly' | 'ReadWrite';
+}
+
+export interface ExtraNodeAllocatableResource {
+  containerName: string;
+  limits: Record<string, string>;
+  requests?: Record<string, string>;
+}
+
+export interface PodVolumeStatus {
+  healthStatus?: VolumeHealthStatus;
+  hostPhase?: 'HostMounted' | 'Pending' | 'Unmounting';
+  name: string;
+}
+
+export interface SecurityProfileOCI {
+  baseProfile?: SecurityProfileOCIBase;
+  ref: string;
+}
+
+export interface SecurityProfileOCIBase {
+  localhostProfile?: string;
+  type: 'Localhost' | 'RuntimeDefault';
+}
+
+export interface CounterRequirement {
+  value?: string;
+  valueFrom?: CounterValueFrom;
+}
+
+export interface CounterSetConsumption {
+  counterSet: string;
+  counters: Record<string, string>;
+}
+
+export interface CounterValueFrom {
+  capacityName: string;
+}
+
+export interface ExtendedResourceRequest {
+  capacity?: CapacityRequirements;
+}
+
+export interface WorkloadPodGroupDisruptionMode {
+  all?: Json;
+  single?: Json;
+}
+
+export interface WorkloadPodGroupGangSchedulingPolicy {
+  minCount?: number;
+}
+
+export interface WorkloadPodGroupResourceClaim {
+  name: string;
+  resourceClaimName?: string;
+  resourceClaimTemplateName?: string;
+}
+
+export interface WorkloadPodGroupSchedulingConstraints {
+  topology?: WorkloadTopologyConstraint[];
+}
+
+export interface WorkloadPodGroupSchedulingPolicy {
+  basic?: Json;
+  gang?: WorkloadPodGroupGangSchedulingPolicy;
+}
+
+export interface WorkloadTopologyConstraint {
+  key: string;
+}
+
+export interface CSINodeDriverRegistration {
+  name: string;
+  nodeID: string;
 }
 
 export interface BuiltInResources {

@@ -1,6 +1,8 @@
 // The resources defined by CustomResourceDefinitions. They are looked up in etcd on demand, so they are served as soon
 // as the CRD is established.
+
 import { deepFreeze } from '#lib/json.ts';
+import type { Release } from '#releases/index.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { formatGroupResource, getBuiltIn, type ResourceDefinition } from '../../apis/resources.ts';
 import type { LazyObjectList, Storage } from '../storage.ts';
@@ -9,10 +11,15 @@ import { getCrdResources } from './resource.ts';
 const definitions = getBuiltIn('customresourcedefinitions.apiextensions.k8s.io');
 
 export class CustomResources {
-  constructor(private readonly storage: Storage) {}
+  constructor(
+    private readonly storage: Storage,
+    private readonly getRelease: () => Release,
+  ) {}
 
   all(): ResourceDefinition[] {
-    return this.storage.list(definitions, undefined).flatMap(getCrdResources);
+    return this.storage
+      .list(definitions, undefined)
+      .flatMap((definition) => getCrdResources(definition, this.getRelease()));
   }
 
   storedDefinitions(): LazyObjectList {
@@ -37,7 +44,9 @@ export class CustomResources {
 
   private of(name: string): ResourceDefinition[] {
     const definition = name.includes('.') ? this.storage.get(definitions, undefined, name) : undefined;
-    return definition ? getCrdResources(definition).filter((info) => formatGroupResource(info) === name) : [];
+    return definition
+      ? getCrdResources(definition, this.getRelease()).filter((info) => formatGroupResource(info) === name)
+      : [];
   }
 }
 

@@ -1,5 +1,7 @@
 // Builds a ResourceInfo for each served version of a CustomResourceDefinition.
+
 import { deepCopy, type Json } from '#lib/json.ts';
+import type { Release } from '#releases/index.ts';
 import type { KubeObject } from '../../apimachinery/object.ts';
 import { validateCustomResource, validateCustomResourceStatus } from '../../apis/apiextensions/customresource/index.ts';
 import {
@@ -40,12 +42,12 @@ function selectableOf(fields: readonly Json[] | undefined): NonNullable<Kind['se
 }
 
 /** Builds the Kind (defaults, validation, table rows and conversion) for one version of a CRD. */
-function buildCustomKind(definition: Json, version: Json, schema: StructuralSchema): Kind {
+function buildCustomKind(definition: Json, version: Json, schema: StructuralSchema, release: Release): Kind {
   const { group, names, versions } = definition.spec;
   const columns = printerColumnsOrDefault(version.additionalPrinterColumns);
   const hasStatus = version.subresources?.status !== undefined;
   const scale = scaleOf(version.subresources?.scale);
-  const custom = { schema, scale: version.subresources?.scale };
+  const custom = { schema, scale: version.subresources?.scale, release };
   const stored = versions.find((v: Json) => v.storage)?.name;
   const warning = version.deprecated
     ? (version.deprecationWarning ?? `${group}/${version.name} ${names.kind} is deprecated`)
@@ -110,7 +112,7 @@ function publishedSchema(
   return { ...rest, type: 'object', properties: { ...properties, ...own }, 'x-kubernetes-group-version-kind': [gvk] };
 }
 
-function buildResourceInfo(definition: KubeObject, version: Json): ResourceDefinition {
+function buildResourceInfo(definition: KubeObject, version: Json, release: Release): ResourceDefinition {
   const { spec, status } = definition;
   const { group, scope } = spec;
   const names = status?.acceptedNames ?? spec.names;
@@ -132,7 +134,7 @@ function buildResourceInfo(definition: KubeObject, version: Json): ResourceDefin
     typeName: [...group.split('.').reverse(), version.name, names.kind].join('.'),
     schema: publishedSchema(schema, gvk),
     columns: columnDefinitions(printerColumnsOrDefault(version.additionalPrinterColumns)),
-    logic: buildCustomKind(definition, version, schema),
+    logic: buildCustomKind(definition, version, schema, release),
     prefix: `/registry/${group}/${names.plural}/`,
     isCustom: true,
     read: (value) => decodeCustomResource(value, schema),
@@ -141,7 +143,7 @@ function buildResourceInfo(definition: KubeObject, version: Json): ResourceDefin
   };
 }
 
-const resourceCache = new WeakMap<KubeObject, ResourceDefinition[]>();
+const resourceCaches = new Map<Release, WeakMap<KubeObject, ResourceDefinition[]>>();
 
 export const isEstablished = ({ status }: KubeObject): boolean =>
   (status?.conditions ?? []).some((c: Json) => c.type === 'Established' && c.status === 'True');
@@ -165,15 +167,14 @@ export function compareKubeVersions(a: string, b: string): number {
 }
 
 /** Returns a CRD's resources with the preferred version first, or none if the CRD is not established. */
-export function getCrdResources(definition: KubeObject): ResourceDefinition[] {
+export function getCrdResources(definition: KubeObject, release: Release): ResourceDefinition[] {
   if (!isEstablished(definition)) return [];
-  let found = resourceCache.get(definition);
-  if (!found) {
+
+  const cache = resourceCaches.getOrInsertComputed(release, () => new WeakMap());
+  return cache.getOrInsertComputed(definition, () => {
     const versions: Json[] = definition.spec.versions.filter((version: Json) => version.served);
-    found = versions
+    return versions
       .toSorted((a, b) => compareKubeVersions(a.name, b.name))
-      .map((version) => buildResourceInfo(definition, version));
-    resourceCache.set(definition, found);
-  }
-  return found;
+      .map((version) => buildResourceInfo(definition, version, release));
+  });
 }

@@ -114,7 +114,8 @@ function updateRevision(
 }
 
 const isOrdered = (set: StatefulSet): boolean => set.spec.podManagementPolicy !== 'Parallel';
-const isRolling = (set: StatefulSet): boolean => set.spec.updateStrategy?.type !== 'OnDelete';
+const strategyOf = (set: StatefulSet): string => set.spec.updateStrategy?.type ?? 'RollingUpdate';
+const isRolling = (set: StatefulSet): boolean => strategyOf(set) === 'RollingUpdate';
 const isPodAvailable = ({ set, context }: StatefulSetSyncContext, pod: Pod): boolean =>
   isReady(pod) && isAvailable(pod, set.spec.minReadySeconds ?? 0, context);
 
@@ -124,6 +125,8 @@ const isPodAvailable = ({ set, context }: StatefulSetSyncContext, pod: Pod): boo
  */
 function managePods(view: StatefulSetSyncContext): void {
   const { set, pods } = view;
+  if (strategyOf(set) === 'Recreate' && !deleteOldRevisions(view)) return;
+
   const first = startOrdinalOf(set);
   const end = startOrdinalOf(set) + replicasOf(set);
   const byOrdinal = new Map(pods.map((pod) => [ordinalOf(set, pod), pod]));
@@ -138,6 +141,16 @@ function managePods(view: StatefulSetSyncContext): void {
   if (!removeCondemned(view, condemned)) return;
 
   if (isRolling(set)) deleteOutdatedPods(view, byOrdinal);
+}
+
+/** Deletes all Pods of other revisions at once, whatever the Pod management policy. Returns whether none is left. */
+function deleteOldRevisions({ set, pods, update, context }: StatefulSetSyncContext): boolean {
+  const outdated = pods.filter((pod) => revisionOfPod(pod) !== update.metadata.name);
+  for (const pod of outdated) {
+    if (context.shouldYield?.()) break;
+    if (!pod.metadata.deletionTimestamp) deletePod(set, pod, context);
+  }
+  return outdated.length === 0;
 }
 
 /** Creates or replaces the Pod of an ordinal if needed. Returns whether it exists and is available. */
@@ -215,7 +228,7 @@ function writeStatus(view: StatefulSetSyncContext): void {
     alive.filter((pod) => revisionOfPod(pod) === revision.metadata.name).length;
   const counts = { ready: pods.filter(isReady).length, current: of(current), updated: of(update) };
   const done =
-    (isRolling(set) || featuresOf(context).onDeleteCompletesUpdate) &&
+    (strategyOf(set) !== 'OnDelete' || featuresOf(context).onDeleteCompletesUpdate) &&
     counts.updated === pods.length &&
     counts.ready === pods.length &&
     pods.length === replicasOf(set);

@@ -109,7 +109,7 @@ export interface FetchInitOptions {
 }
 
 const ipvsWarning =
-  "The 'ipvs' mode of kube-proxy is deprecated since v1.35. Use the 'nftables' mode on newer Linux kernels, or the 'iptables' mode on older ones.";
+  'The "KubeProxyConfiguration" field "mode" is set to "ipvs" which has been deprecated since version v1.35. For newer Linux kernel versions, we recommend using the "nftables" mode, which has been GA since v1.33. For older Linux kernel versions, you can use the "iptables" mode which is still the default one.';
 
 /** Warns about kubelet and kube-proxy settings that differ from kubeadm's recommended values. */
 export function warnAboutNonRecommendedValues(

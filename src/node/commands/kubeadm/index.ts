@@ -4,8 +4,10 @@ import { formatCobraHelp } from '#clients/cobra/help.ts';
 import { type CobraAction, type CobraApp, CobraError, runCobraApp } from '#clients/cobra/index.ts';
 import { ApiError } from '#kubernetes/apimachinery/status.ts';
 import { ConfigFileError } from '#kubernetes/componentconfig/errors.ts';
+import { mapValues } from '#lib/json.ts';
 import { nextPid } from '#linux/host/index.ts';
 import type { ShellCommand } from '#linux/shell/index.ts';
+import type { Release } from '#releases/index.ts';
 import { machineOf } from '../commandEnvironment.ts';
 import { actions as certs } from './certs.ts';
 import commands from './commands.json' with { type: 'json' };
@@ -71,6 +73,14 @@ const app: CobraApp = {
     err.push(`error: ${message}\nTo see the stack trace of this error execute with --v=5 or higher\n`),
 };
 
+/** The phases that upgrade kube-proxy have --patches if it can be patched. */
+function listCommands({ tools }: Release): KubeadmFacts['commands'] {
+  if (!tools.kubeadm.addOnPatchTargets.includes('kubeproxydaemonset')) return facts.commands;
+  return mapValues(facts.commands, (command, path) =>
+    /^upgrade .* addon kube-proxy$/.test(path) ? { ...command, flags: [...(command.flags ?? []), 'patches'] } : command,
+  );
+}
+
 export const kubeadm: ShellCommand = function* (call) {
   const { host, environment } = machineOf(call);
   // kubeadm is not installed on the user's workstation, which is not a node, or where its package was removed.
@@ -80,8 +90,9 @@ export const kubeadm: ShellCommand = function* (call) {
   }
   nextPid(host);
   try {
-    const flags = describeFlags(facts, getKubeadmRelease(call));
-    return yield* runCobraApp({ ...app, facts: { ...facts, flags } }, call);
+    const release = getKubeadmRelease(call);
+    const releaseFacts = { ...facts, flags: describeFlags(facts, release), commands: listCommands(release) };
+    return yield* runCobraApp({ ...app, facts: releaseFacts }, call);
   } catch (error) {
     if (!(error instanceof ConfigFileError || error instanceof ApiError)) throw error;
     app.fail?.(call, error.message);

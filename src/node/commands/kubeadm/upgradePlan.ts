@@ -7,12 +7,20 @@ import { toYaml } from '#lib/yaml/yaml.ts';
 import type { ShellProgram } from '#linux/shell/index.ts';
 import { createKubeadmClient, loadKubeconfig } from './client.ts';
 import { fetchInitConfiguration, fetchInitConfigurationQuietly, isControlPlane } from './fetchConfig.ts';
-import { adminConfPath, getInstalledVersion, pathExists, printLines, tryReadHostFile } from './host.ts';
+import {
+  adminConfPath,
+  getInstalledVersion,
+  getKubeadmRelease,
+  pathExists,
+  printLines,
+  tryReadHostFile,
+} from './host.ts';
 import { getStringFlag, validateMixedArguments } from './loadConfig.ts';
 import { createKubeadmPrinter, formatKubeadmTable } from './output.ts';
 import { dnsImage, etcdImage } from './phases/images.ts';
 import {
   buildControlPlaneManifest,
+  buildEtcdManifest,
   controlPlaneComponentNames,
   staticPodManifestDirectory,
 } from './phases/manifests.ts';
@@ -190,9 +198,16 @@ const diff: CobraAction = (context) => {
   if (!parseKubeadmVersion(version)) throw new CobraError(`could not parse ${JSON.stringify(version)} as version`);
 
   const wanted = { ...config, cluster: { ...config.cluster, kubernetesVersion: version } };
-  controlPlaneComponentNames.forEach((program, i) => {
-    const path = paths[i] as string;
-    const fresh = toYaml(buildControlPlaneManifest(program, wanted, (directory) => pathExists(call, directory)));
+  const manifests = controlPlaneComponentNames.map((program): [string, Json] => [
+    program,
+    buildControlPlaneManifest(program, wanted, (directory) => pathExists(call, directory)),
+  ]);
+  if (getKubeadmRelease(call).features.kubeadmDiffsEtcd && !wanted.cluster.etcd.external)
+    manifests.push(['etcd', buildEtcdManifest(wanted, getInstalledVersion(call))]);
+
+  for (const [program, manifest] of manifests) {
+    const path = `${staticPodManifestDirectory}/${program}.yaml`;
+    const fresh = toYaml(manifest);
     const old = tryReadHostFile(call, path) ?? '';
     if (old !== fresh)
       call.out.push(
@@ -200,7 +215,7 @@ const diff: CobraAction = (context) => {
           context: flags.int('context-lines'),
         }).replace(/^=+\n/, ''),
       );
-  });
+  }
 };
 
 export const actions: Readonly<Record<string, CobraAction>> = { 'upgrade diff': diff, 'upgrade plan': plan };

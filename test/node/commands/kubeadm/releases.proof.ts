@@ -137,7 +137,7 @@ it('kubeadm v1.37 has its own images, API versions, feature gates and kube-proxy
   `);
   const ipvs = '---\\napiVersion: kubeproxy.config.k8s.io/v1alpha1\\nkind: KubeProxyConfiguration\\nmode: ipvs\\n';
   expect(await validate('v1beta4', ipvs)).toMatchInlineSnapshot(`
-    "W] The 'ipvs' mode of kube-proxy is deprecated since v1.35. Use the 'nftables' mode on newer Linux kernels, or the 'iptables' mode on older ones.
+    "W] The "KubeProxyConfiguration" field "mode" is set to "ipvs" which has been deprecated since version v1.35. For newer Linux kernel versions, we recommend using the "nftables" mode, which has been GA since v1.33. For older Linux kernel versions, you can use the "iptables" mode which is still the default one.
     ok
     "
   `);

@@ -29,7 +29,8 @@ export function startExam(app: App, id: string, minutes: number, chosen: ExamOpt
       if (first) openTask(app, first.n);
     });
   const warning = id === hardExam.id ? ` ${app.translate('exam.tooMuchWork')}` : '';
-  app.confirm(`${question}${warning}`, start, { defaultsToNo: discardsWork });
+  const version = app.translate('exam.version', { version: app.deps.getKubernetesVersion() });
+  app.confirm(`${question}${warning} ${version}`, start, { defaultsToNo: discardsWork });
 }
 
 /** Shows the displayed task with the exam's terminal, which stays open from one task to the next. */

@@ -41,7 +41,9 @@ function Logo({ skillCount }: { skillCount: number }) {
   const { theme, width } = useTextStyle();
   const hasCells = width >= maxWidth;
   const [first = '', second = ''] = wrapText(app.translate('firstStart.intro'), hasCells ? 40 : width);
-  const facts = theme.quiet(app.translate('firstStart.facts', { count: skillCount, version: app.deps.kubernetes }));
+  const facts = theme.quiet(
+    app.translate('firstStart.facts', { count: skillCount, version: app.deps.getKubernetesVersion() }),
+  );
   const renderCells = (y: number): string =>
     Array.from({ length: 9 }, (_, x) => renderCell(chooseLogoCell(x + y), theme)).join(' ');
   const lines = [theme.strong('cka-lab'), first, second, facts];

@@ -2,6 +2,7 @@
 
 import { dailyMinutesRange, experienceLevels, formatDay, parseDay } from '#practice/progress/study/index.ts';
 import { printable } from '#practice/session/index.ts';
+import { findSelectableRelease, selectableReleases } from '#releases/index.ts';
 import type { App } from '../../context.ts';
 import type { KeyPress } from '../../tty/keyboard.ts';
 
@@ -9,6 +10,8 @@ export interface SettingsValues {
   experience: (typeof experienceLevels)[number];
   /** Empty for no date. */
   examDate: string;
+  /** The name of a release, or empty for the default. */
+  kubernetes: string;
   minutes: string;
   language: string;
   marks: 'unicode' | 'ascii';
@@ -35,6 +38,8 @@ export function cycleOption(app: App, values: SettingsValues, field: SettingsFie
     options.at((options.indexOf(current) + step) % options.length) ?? current;
   if (field === 'experience') return { ...values, experience: move(experienceLevels, values.experience) };
   if (field === 'language') return { ...values, language: move([...app.deps.listLanguages().keys()], values.language) };
+  if (field === 'kubernetes')
+    return { ...values, kubernetes: move(['', ...selectableReleases.map(({ name }) => name)], values.kubernetes) };
   if (field === 'marks') return { ...values, marks: values.marks === 'ascii' ? 'unicode' : 'ascii' };
   return values;
 }
@@ -56,9 +61,14 @@ export function findFieldError(
   return examDate < today ? app.translate('settings.pastDate', { today }) : undefined;
 }
 
-export function saveSettings(app: App, { experience, examDate, minutes, language, marks }: SettingsValues): void {
+export const readVersionSetting = (app: App): string =>
+  findSelectableRelease(app.deps.readPreferences().kubernetes ?? '')?.name ?? '';
+
+export function saveSettings(app: App, values: SettingsValues): void {
+  const { experience, examDate, kubernetes, minutes, language, marks } = values;
   app.session.progress.setGoal({ experience, examDate: examDate || 'none', minutes: Number(minutes) });
   if (language !== app.deps.translations.language) app.deps.setLanguage(language);
+  if (kubernetes !== readVersionSetting(app)) app.deps.savePreferences({ kubernetes: kubernetes || undefined });
   // An unchanged value is not saved, so that the default keeps following the terminal.
   if ((marks === 'ascii') !== app.theme.isAscii) app.setAscii(marks === 'ascii');
 }

@@ -1,5 +1,7 @@
-// The settings: experience, exam date, minutes per day, language and marks.
+// The settings: experience, exam date, Kubernetes version, minutes per day, language and marks.
+
 import { useState } from 'react';
+import { currentRelease } from '#releases/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { backAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
@@ -14,6 +16,7 @@ import {
   editText,
   findFieldError,
   isTextField,
+  readVersionSetting,
   type SettingsField,
   type SettingsValues,
   saveSettings,
@@ -26,16 +29,18 @@ interface FieldProps {
   onClick(): void;
 }
 
+function formatOption(app: App, field: SettingsField, value: string): string {
+  if (field === 'language') return app.deps.listLanguages().get(value) ?? value;
+  if (field === 'kubernetes')
+    return value || app.translate('settings.options.default', { version: currentRelease.name });
+  return isTextField(field) ? value : app.translate(`settings.options.${value}`);
+}
+
 function Field({ field, values, isSelected, onClick }: FieldProps) {
   const app = useApp();
   const { theme } = app;
   const value = values[field];
-  const option =
-    field === 'language'
-      ? app.deps.listLanguages().get(value)
-      : isTextField(field)
-        ? value
-        : app.translate(`settings.options.${value}`);
+  const option = formatOption(app, field, value);
   const placeholder = field === 'examDate' ? theme.quiet(app.translate('settings.datePlaceholder')) : '';
   const label = app.translate(`settings.fields.${field}.label`);
   const style = isSelected ? theme.selected : String;
@@ -47,8 +52,8 @@ function Field({ field, values, isSelected, onClick }: FieldProps) {
           {isTextField(field)
             ? style(value) + (value === '' ? placeholder : '')
             : isSelected
-              ? `${style(option ?? value)}  ${theme.quiet('← →')}`
-              : (option ?? value)}
+              ? `${style(option)}  ${theme.quiet('← →')}`
+              : option}
         </Line>
       </Region>
     </Region>
@@ -62,7 +67,7 @@ interface FormProps {
   onClose(isSaved: boolean): void;
 }
 
-const fields: readonly SettingsField[] = ['experience', 'examDate', 'minutes', 'language', 'marks'];
+const fields: readonly SettingsField[] = ['experience', 'examDate', 'kubernetes', 'minutes', 'language', 'marks'];
 
 function SettingsForm({ initial, today, first, onClose }: FormProps) {
   const app = useApp();
@@ -121,6 +126,7 @@ export function createSettings(
   const initial: SettingsValues = {
     experience: experience ?? 'new',
     examDate: examDate ?? '',
+    kubernetes: readVersionSetting(app),
     minutes: String(minutes),
     language: app.deps.translations.language,
     marks: app.theme.isAscii ? 'ascii' : 'unicode',

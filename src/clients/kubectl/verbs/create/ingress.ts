@@ -1,11 +1,16 @@
 // kubectl create ingress: rules such as host/path=service:port,tls=secret.
+
 import { groupPairs } from '#lib/groupPairs.ts';
 import type { Json } from '#lib/json.ts';
 import { CommandError, type KubectlVerb } from '../../call.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import { buildObjectMeta, defineCreateSubcommand, splitPair } from './shared.ts';
 
 /** Matches `host/path=service:port`. The rest, such as `,tls[=secret]`, is not validated. */
 const ruleForm = /^[\w*\-.]*\/.*=[\w-]+:[\w-]+/;
+
+/** A later kubectl matches the whole rule, so it also rejects a dot in the name of the Secret. */
+const strictRuleForm = /^[\w*\-.]*\/[^,=\n]*=[\w-]+:[\w-]+(?:,tls=?[\w-]*)?$/;
 
 function backendOf(text: string): Json {
   const [name = '', port = ''] = text.split(':');
@@ -19,8 +24,8 @@ interface ParsedRule {
   secret: string | undefined;
 }
 
-function parseRule(text: string): ParsedRule {
-  if (!ruleForm.test(text))
+function parseRule(text: string, isStrict: boolean): ParsedRule {
+  if (!(isStrict ? strictRuleForm : ruleForm).test(text))
     throw new CommandError(`rule ${text} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`);
   const [rule = '', ...more] = text.split(',');
   const [host = '', target = ''] = rule.split(/\/(.*)/s);
@@ -61,18 +66,20 @@ function tlsOf(parsed: readonly ParsedRule[]): Json[] {
   }));
 }
 
-function defaultBackend(text: string): Json {
-  if (text.split(':').length !== 2)
+function defaultBackend(text: string, isStrict: boolean): Json {
+  const parts = text.split(':');
+  if (parts.length !== 2 || (isStrict && parts.includes('')))
     throw new CommandError('default-backend should be in format servicename:serviceport');
   return backendOf(text);
 }
 
-function annotationsOf(list: readonly string[]): Record<string, string> | undefined {
+function annotationsOf(list: readonly string[], isStrict: boolean): Record<string, string> | undefined {
   if (list.length === 0) return undefined;
   return Object.fromEntries(
     list.map((text) => {
       const pair = splitPair(text);
-      if (!pair) throw new CommandError(`annotation ${text} is invalid and should be in format key=[value]`);
+      if (!pair || (isStrict && pair.includes('')))
+        throw new CommandError(`annotation ${text} is invalid and should be in format key=[value]`);
       return pair;
     }),
   );
@@ -90,9 +97,10 @@ export const ingress: KubectlVerb = defineCreateSubcommand({
       );
     }
 
-    const annotations = annotationsOf(flags.list('annotation'));
-    const parsed = flags.list('rule').map(parseRule);
-    const backend = fallback ? defaultBackend(fallback) : undefined;
+    const isStrict = clientReleaseOf(call.environment).features.createValidatesWholeValues;
+    const annotations = annotationsOf(flags.list('annotation'), isStrict);
+    const parsed = flags.list('rule').map((rule) => parseRule(rule, isStrict));
+    const backend = fallback ? defaultBackend(fallback, isStrict) : undefined;
     const className = flags.string('class');
     const rules = rulesOf(parsed);
     const tls = tlsOf(parsed);

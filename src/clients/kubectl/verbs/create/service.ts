@@ -4,6 +4,7 @@ import { isDNS1123Subdomain, isValidPortName, isValidPortNum } from '#kubernetes
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { CommandError, type KubectlCall, type KubectlVerb } from '../../call.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import { buildObjectMeta, defineCreateSubcommand } from './shared.ts';
 
 function parsePort(text: string): number {
@@ -19,9 +20,12 @@ function parseTarget(text: string): number | string {
   return isNumber ? Number(text) : text;
 }
 
-/** Parses a --tcp value such as `80:8080` or `80`. Anything after a second colon is ignored. */
-function parseTcp(text: string): Json {
-  const [port = '', target] = text.split(':');
+/** Parses a --tcp value such as `80:8080` or `80`. An earlier kubectl ignores anything after a second colon. */
+function parseTcp(text: string, { environment }: KubectlCall): Json {
+  const [port = '', target, extra] = text.split(':');
+  if (extra !== undefined && clientReleaseOf(environment).features.createValidatesWholeValues)
+    throw new CommandError(`invalid port mapping ${goQuote(text)}: expected port or port:targetPort`);
+
   const number = parsePort(port);
   // A port name cannot contain a colon.
   return {
@@ -38,7 +42,7 @@ function service(type: string, command: string, spec: (call: KubectlCall) => Jso
     failure: `failed to create ${type} service: `,
     build(call, name) {
       const extra = spec(call);
-      const ports = call.flags.list('tcp').map(parseTcp);
+      const ports = call.flags.list('tcp').map((text) => parseTcp(text, call));
       if (ports.length === 0 && type !== 'ExternalName' && extra.clusterIP !== 'None')
         throw new CommandError('at least one tcp port specifier must be provided');
       if (extra.nodePort) for (const port of ports) port.nodePort = extra.nodePort;

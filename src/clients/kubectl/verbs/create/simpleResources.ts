@@ -6,7 +6,9 @@ import { withErrorPrefix } from '#lib/errors.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { hasLength } from '#lib/tuples.ts';
+import type { KubectlCall } from '../../call.ts';
 import { CommandError, type KubectlVerb } from '../../call.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import { buildObjectMeta, defineCreateSubcommand } from './shared.ts';
 
 export const namespace: KubectlVerb = defineCreateSubcommand({
@@ -53,10 +55,10 @@ function parseIntOrPercent(flag: string, text: string): number | string {
   return text.endsWith('%') ? text : Number(text);
 }
 
-function selectorOf(text: string): Json {
+function selectorOf(text: string, { environment }: KubectlCall): Json {
   return withErrorPrefix(
     `couldn't parse the selector string ${goQuote(text)}: `,
-    () => toLabelSelector(parseSelector(text)),
+    () => toLabelSelector(parseSelector(text), clientReleaseOf(environment).features),
     CommandError,
   );
 }
@@ -81,7 +83,7 @@ export const poddisruptionbudget: KubectlVerb = defineCreateSubcommand({
       kind: 'PodDisruptionBudget',
       apiVersion: 'policy/v1',
       metadata: buildObjectMeta(call, name),
-      spec: { selector: selectorOf(selector), ...amount },
+      spec: { selector: selectorOf(selector, call), ...amount },
       status: { disruptionsAllowed: 0, currentHealthy: 0, desiredHealthy: 0, expectedPods: 0 },
     };
   },

@@ -1,5 +1,7 @@
 // kubectl explain: documents the fields of a kind from the server's OpenAPI documents.
+
 import type { KubectlCall, KubectlVerb } from '../../call.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import { CommandError } from '../../errors.ts';
 import type { RestMapping } from '../../factory.ts';
 import { type ExplainedResource, ExplainSchemaSet, fetchSchemas } from './document.ts';
@@ -56,7 +58,8 @@ function run(call: KubectlCall): number {
   if (output === 'plaintext-openapiv2')
     call.environment.stdout(plaintextOpenApiV2(schemas, of, root, path, recursive, maxDepth));
   else {
-    call.environment.stdout(formatExplainHeader(of));
+    const { explainOmitsHeaderOnError } = clientReleaseOf(call.environment).features;
+    if (!explainOmitsHeaderOnError || schemas.at(root, path)) call.environment.stdout(formatExplainHeader(of));
     call.environment.stdout(renderPlaintext(schemas, root, path, recursive, maxDepth));
   }
 

@@ -1,12 +1,14 @@
 // kubectl kuberc view and set: show and modify the user's preferences.
+
 import { errorCode, errorMessage } from '#lib/errors.ts';
 import type { Json } from '#lib/json.ts';
 import type { Program } from '#lib/sim/index.ts';
 import { toYaml } from '#lib/yaml/yamlPrint.ts';
 import type { KubectlCall, KubectlVerb } from '../../call.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import { CommandError } from '../../errors.ts';
 import { directoryOf } from '../../kubeconfig/paths.ts';
-import { apiVersion, kubercFile, parseRawPreferences } from '../../preferences/file.ts';
+import { kubercFile, listKubercVersions, parseRawPreferences } from '../../preferences/file.ts';
 import { objectPrinter } from '../../printers/index.ts';
 import { buildKubercChange } from './change.ts';
 
@@ -31,9 +33,11 @@ function save(call: KubectlCall, path: string, preference: Json): void {
   call.print(`Updated ${path}`);
 }
 
-const preferenceOf = (raw: Json): Json => ({
+/** A kubectl with `v1` converts the file to it. */
+const preferenceOf = ({ environment }: KubectlCall, raw: Json): Json => ({
   kind: raw?.kind ?? 'Preference',
-  apiVersion: raw?.apiVersion ?? apiVersion,
+  apiVersion:
+    (!clientReleaseOf(environment).features.kubercHasV1 && raw?.apiVersion) || listKubercVersions(environment)[0],
   defaults: raw?.defaults ?? null,
   aliases: raw?.aliases ?? null,
   ...(raw?.credentialPluginPolicy ? { credentialPluginPolicy: raw.credentialPluginPolicy } : {}),
@@ -52,7 +56,7 @@ function* offerDefaultKuberc(call: KubectlCall, path: string): Program<number> {
     `kuberc file not found at ${path}\nWould you like to generate a default kuberc file with recommended options? (y/N): `,
   );
   const reply = yield { for: 'line' };
-  if (typeof reply === 'string' && reply.toLowerCase() === 'y') save(call, path, preferenceOf(recommended));
+  if (typeof reply === 'string' && reply.toLowerCase() === 'y') save(call, path, preferenceOf(call, recommended));
   return 0;
 }
 
@@ -66,7 +70,7 @@ export const view: KubectlVerb = {
     if (text === undefined && file.explicit) throw new CommandError(`kuberc file not found at ${file.path}`);
     if (text === undefined) return yield* offerDefaultKuberc(call, file.path);
 
-    const preference = preferenceOf(parseRawPreferences(text));
+    const preference = preferenceOf(call, parseRawPreferences(text));
     objectPrinter(call, '', { keepOrder: true }).print(
       { ...preference, defaults: preference.defaults ?? [], aliases: preference.aliases ?? [] },
       (out) => call.environment.stdout(out),
@@ -83,7 +87,7 @@ export const set: KubectlVerb = {
     if (!file) throw disabledError();
     const change = buildKubercChange(call.flags);
     const text = readKuberc(call, file.path);
-    save(call, file.path, change(preferenceOf(text ? parseRawPreferences(text) : undefined)));
+    save(call, file.path, change(preferenceOf(call, text ? parseRawPreferences(text) : undefined)));
     return 0;
   },
 };

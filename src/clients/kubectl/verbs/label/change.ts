@@ -5,6 +5,7 @@ import { createMergePatch } from '#kubernetes/apimachinery/jsonMerge.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import { deepCopy, type Json } from '#lib/json.ts';
 import type { KubectlCall, Program } from '../../call.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import { aggregateErrors, CommandError } from '../../errors.ts';
 import { buildResourcePath } from '../../factory.ts';
 import { type DryRunStrategy, getDryRunStrategy, operationPrinter } from '../../printers/index.ts';
@@ -85,10 +86,14 @@ function check(call: KubectlCall, verb: MetadataMapCommand, options: MetadataMap
     throw new CommandError('cannot set --all and --selector at the same time');
   if (flags.bool('all') && flags.string('field-selector'))
     throw new CommandError('cannot set --all and --field-selector at the same time');
-  checkResources(options, verb.exampleFile);
+
   const { set, remove } = options.changes;
-  if (Object.keys(set).length === 0 && remove.length === 0 && !options.list)
-    throw new CommandError(`at least one ${verb.word} update is required`);
+  const hasChanges = Object.keys(set).length + remove.length > 0;
+  if (hasChanges && options.list && clientReleaseOf(call.environment).features.labelListRejectsChanges)
+    throw new CommandError(`cannot modify ${verb.field} when --list is specified`);
+
+  checkResources(options, verb.exampleFile);
+  if (!hasChanges && !options.list) throw new CommandError(`at least one ${verb.word} update is required`);
 }
 
 function optionsOf(call: KubectlCall, verb: MetadataMapCommand): MetadataMapOptions {
@@ -169,8 +174,9 @@ function changeOne(
   const isClientOnly = options.dryRun === 'client' || options.local || options.list;
   if (!isClientOnly && verb.reportsMissing) {
     const current = before.metadata?.[verb.field] ?? {};
+    const stream = clientReleaseOf(call.environment).features.labelListRejectsChanges ? 'printError' : 'print';
     for (const key of options.changes.remove)
-      if (!Object.hasOwn(current, key)) call.print(`${verb.word} ${goQuote(key)} not found.`);
+      if (!Object.hasOwn(current, key)) call[stream](`${verb.word} ${goQuote(key)} not found.`);
   }
 
   const after = applyChanges(withChangeCause(call, before), verb, options);

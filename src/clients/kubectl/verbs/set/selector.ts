@@ -8,16 +8,17 @@ import { collectError, withErrorPrefix } from '#lib/errors.ts';
 import { goValue } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { CommandError, type KubectlCall, type KubectlVerb, type Program } from '../../call.ts';
+import { clientReleaseOf } from '../../environment.ts';
 import { getDryRunStrategy } from '../../printers/index.ts';
 import type { ResourceInfo } from '../../resources/index.ts';
 import { typedPrinter } from '../../typedObjects.ts';
 import { patchInfo } from '../write.ts';
 import { calculatePatch, findObjects, isLocal } from './shared.ts';
 
-function selectorOf(text: string): Json {
+function selectorOf(text: string, { environment }: KubectlCall): Json {
   return withErrorPrefix(
     `couldn't parse the selector string "${text}": `,
-    () => toLabelSelector(parseSelector(text)),
+    () => toLabelSelector(parseSelector(text), clientReleaseOf(environment).features),
     CommandError,
   );
 }
@@ -51,7 +52,7 @@ export const selector: KubectlVerb = {
   *run(call): Program<number> {
     getDryRunStrategy(call);
     const text = call.args.at(-1);
-    const desired = text === undefined ? undefined : selectorOf(text);
+    const desired = text === undefined ? undefined : selectorOf(text, call);
     const printer = typedPrinter(call, 'selector updated');
     if (!desired) throw new CommandError('one selector is required');
 

@@ -3,11 +3,12 @@
 import { isIntegerValue } from '#lib/go/int64.ts';
 import type { Json } from '#lib/json.ts';
 import { getAtPath } from '#lib/json.ts';
+import type { Release } from '#releases/index.ts';
 import { type FieldError, invalidValue } from '../../../apimachinery/fieldErrors.ts';
 import { embeddedErrors } from './embedded.ts';
 import { evaluateSchemaRules, hasRules, type RuleValidationResult } from './rules.ts';
 import type { StructuralSchema } from './structural.ts';
-import { duplicateErrors, schemaErrors } from './validation.ts';
+import { duplicateErrors, type SchemaError, schemaErrors } from './validation.ts';
 
 /** Error types that skip the CEL rules, which would otherwise run on missing or malformed data. */
 const blocking = new Set([
@@ -57,7 +58,11 @@ function replicasErrors(object: Json, path: string | undefined): FieldError[] {
 export interface CustomSchema {
   schema: StructuralSchema;
   scale?: CustomResourceScalePaths | undefined;
+  release: Release;
 }
+
+const wordErrors = (errors: readonly SchemaError[], { release }: CustomSchema): FieldError[] =>
+  errors.map(({ specific, ...error }) => (specific && release.features.crdReportsTooFew ? specific : error));
 
 /** Runs the checks that follow every schema validation: embedded objects, list duplicates and CEL rules. */
 function validateAfterSchema(
@@ -79,7 +84,7 @@ function validateAfterSchema(
 export function validateCustomResource(object: Json, custom: CustomSchema, old: Json): RuleValidationResult {
   const { schema, scale } = custom;
   const errors = [
-    ...schemaErrors('', object, schema, old),
+    ...wordErrors(schemaErrors('', object, schema, old), custom),
     ...replicasErrors(object, scale?.specReplicasPath),
     ...replicasErrors(object, scale?.statusReplicasPath),
   ];
@@ -90,7 +95,7 @@ export function validateCustomResource(object: Json, custom: CustomSchema, old: 
 export function validateCustomResourceStatus(object: Json, custom: CustomSchema, old: Json): RuleValidationResult {
   const status = custom.schema.properties?.status;
   const inner = status && object.status !== undefined ? schemaErrors('', object.status, status, old?.status) : [];
-  const errors = inner.map((error) =>
+  const errors = wordErrors(inner, custom).map((error) =>
     error.field === '<nil>'
       ? { ...error, field: 'status' }
       : { ...error, field: error.field ? `status.${error.field}` : 'status' },

@@ -10,8 +10,10 @@ import {
   invalidValue,
   notSupported,
   required,
+  tooFew,
   tooLong,
   tooMany,
+  tooShort,
   typeInvalid,
 } from '../../../apimachinery/fieldErrors.ts';
 import { hasFormat, inRange } from './formats.ts';
@@ -24,6 +26,14 @@ interface Result {
   errors: FieldError[];
   matches: number;
 }
+
+/** An error about a minimum. A release with `crdReportsTooFew` reports `specific` instead. */
+export type SchemaError = FieldError & { specific?: FieldError };
+
+const belowMinimum = (specific: FieldError, text: string): SchemaError => ({
+  ...invalidValue(specific.field, specific.value, formatBodyMessage(specific.field, text)),
+  specific,
+});
 
 const result = (errors: FieldError[] = [], matches = 1): Result => ({ errors, matches });
 
@@ -101,7 +111,7 @@ function textError(
 ): FieldError | undefined {
   if (maxLength !== undefined && length(value) > maxLength) return tooLong(path, maxLength);
   if (minLength !== undefined && length(value) < minLength)
-    return invalidValue(path, value, formatBodyMessage(path, `should be at least ${minLength} chars long`));
+    return belowMinimum(tooShort(path, value, minLength), `should be at least ${minLength} chars long`);
   if (pattern && !goRegexp(pattern).test(value))
     return invalidValue(path, value, formatBodyMessage(path, `should match '${pattern}'`));
   return undefined;
@@ -124,9 +134,7 @@ function listResult(path: string, value: Json[], schema: StructuralSchema, old: 
   if (items)
     value.forEach((item, i) => merge(all, valueResult(`${path}[${i}]`, item, items, findOldItem(schema, item, old))));
   if (minItems !== undefined && value.length < minItems)
-    all.errors.push(
-      invalidValue(path, value.length, formatBodyMessage(path, `should have at least ${minItems} items`)),
-    );
+    all.errors.push(belowMinimum(tooFew(path, value.length, minItems), `should have at least ${minItems} items`));
   if (maxItems !== undefined && value.length > maxItems) all.errors.push(tooMany(path, value.length, maxItems));
   return merge(all, result());
 }
@@ -138,7 +146,7 @@ function objectResult(path: string, value: Record<string, Json>, schema: Structu
   const below = (name: string): string => (path ? `${path}.${name}` : name);
   if (minProperties !== undefined && count < minProperties)
     all.errors.push(
-      invalidValue(path, count, formatBodyMessage(path, `should have at least ${minProperties} properties`)),
+      belowMinimum(tooFew(path, count, minProperties), `should have at least ${minProperties} properties`),
     );
 
   if (maxProperties !== undefined && count > maxProperties) all.errors.push(tooMany(path, count, maxProperties));

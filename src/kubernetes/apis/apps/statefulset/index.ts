@@ -44,19 +44,23 @@ export const statefulSet: Kind<StatefulSet> = {
   nameRule: 'dns1123label',
   generation: 'spec',
   podTemplate: ['spec', 'template'],
-  forRelease: ({ featureGates }) => ({
+  forRelease: (release) => ({
+    validate: (object) => validateStatefulSet(object, release),
+    validateUpdate: (object, old) => validateStatefulSetUpdate(object, old, release),
     applyDefaults: (object) => {
       applyStatefulSetDefaults(object);
       const { type, rollingUpdate } = object.spec.updateStrategy;
-      if (type === 'RollingUpdate' && rollingUpdate && featureGates.enabled.includes('MaxUnavailableStatefulSet'))
+      if (
+        type === 'RollingUpdate' &&
+        rollingUpdate &&
+        release.featureGates.enabled.includes('MaxUnavailableStatefulSet')
+      )
         rollingUpdate.maxUnavailable ??= 1;
     },
   }),
   prepareForCreate: (object) => {
     object.status = { replicas: 0, availableReplicas: 0 };
   },
-  validate: validateStatefulSet,
-  validateUpdate: validateStatefulSetUpdate,
   validateUpdateOnly: true,
   validateStatusUpdate: createStatusCountsValidator({
     counters: [

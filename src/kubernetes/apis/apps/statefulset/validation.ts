@@ -1,6 +1,7 @@
 // Create and update validation of StatefulSets.
 
 import { deepEqual, type Json } from '#lib/json.ts';
+import type { Release } from '#releases/index.ts';
 import {
   type FieldError,
   type FieldPath,
@@ -10,11 +11,11 @@ import {
   required,
   specPath,
 } from '../../../apimachinery/fieldErrors.ts';
-import { validateClaimSpec } from '../../core/persistentvolumeclaim/validation.ts';
+import { goClaimSpec, validateClaimSpec } from '../../core/persistentvolumeclaim/validation.ts';
 import { validatePodAnnotations } from '../../core/pod/annotations.ts';
 import { validatePodTemplate } from '../../core/pod/spec.ts';
 import { validateSelectorAndTemplate } from '../../core/pod/templateOwner.ts';
-import { validateDns1123Label, validateNonNegative } from '../../support/checks.ts';
+import { validateDns1123Label, validateImmutableField, validateNonNegative } from '../../support/checks.ts';
 import { type GoStruct, toGoStruct } from '../../support/goStructs.ts';
 import { type FieldValidator, validateEach } from '../../validation/each.ts';
 import {
@@ -22,7 +23,7 @@ import {
   validateAtMost100Percent,
   validatePositiveIntOrPercent,
 } from '../../validation/intOrPercent.ts';
-import { validateAnnotations, validateLabels } from '../../validation/labels.ts';
+import { validateAnnotations, validateImmutableSelector, validateLabels } from '../../validation/labels.ts';
 
 const rollingShape: GoStruct = [
   ['Partition', 'partition', 0],
@@ -49,10 +50,10 @@ function validateRollingUpdate(at: FieldPath, rolling: Json): FieldError[] {
   return [...errors, ...validateAtMost100Percent(at.child('maxUnavailable'), most)];
 }
 
-function validateStrategy(at: FieldPath, strategy: Json): FieldError[] {
+function validateStrategy(at: FieldPath, strategy: Json, allowsRecreate: boolean): FieldError[] {
   const { type, rollingUpdate } = strategy;
   if (!type) return [required(at)];
-  if (type === 'OnDelete')
+  if (type === 'OnDelete' || (type === 'Recreate' && allowsRecreate))
     return rollingUpdate
       ? [
           invalidValue(
@@ -64,7 +65,9 @@ function validateStrategy(at: FieldPath, strategy: Json): FieldError[] {
       : [];
   if (type === 'RollingUpdate')
     return rollingUpdate ? validateRollingUpdate(at.child('rollingUpdate'), rollingUpdate) : [];
-  return [invalidValue(at, toGoStruct(strategy, strategyShape), "must be 'RollingUpdate' or 'OnDelete'")];
+
+  const names = allowsRecreate ? "'RollingUpdate', 'OnDelete', or 'Recreate'" : "'RollingUpdate' or 'OnDelete'";
+  return [invalidValue(at, toGoStruct(strategy, strategyShape), `must be ${names}`)];
 }
 
 const retention = ['Retain', 'Delete'];
@@ -96,6 +99,7 @@ interface SpecValidationOptions {
 
 function validateSpec(
   { spec }: Json,
+  { featureGates }: Release,
   { isUpdate = false, skipPods = false }: SpecValidationOptions = {},
 ): FieldError[] {
   const claims: Json[] = spec.volumeClaimTemplates ?? [];
@@ -111,7 +115,11 @@ function validateSpec(
   };
   return [
     ...validateManagement(specPath.child('podManagementPolicy'), spec.podManagementPolicy),
-    ...validateStrategy(specPath.child('updateStrategy'), spec.updateStrategy ?? {}),
+    ...validateStrategy(
+      specPath.child('updateStrategy'),
+      spec.updateStrategy ?? {},
+      featureGates.enabled.includes('StatefulSetRecreateStrategy'),
+    ),
     ...validateRetention(
       specPath.child('persistentVolumeClaimRetentionPolicy'),
       spec.persistentVolumeClaimRetentionPolicy,
@@ -134,7 +142,7 @@ function validateSpec(
   ];
 }
 
-export const validateStatefulSet = (set: Json): FieldError[] => validateSpec(set);
+export const validateStatefulSet = (set: Json, release: Release): FieldError[] => validateSpec(set, release);
 
 const mutable = [
   'replicas',
@@ -148,8 +156,44 @@ const mutable = [
 const immutableFields = (spec: Json): Json =>
   Object.fromEntries(Object.entries(spec).filter(([field]) => !mutable.includes(field)));
 
-export function validateStatefulSetUpdate(set: Json, old: Json): FieldError[] {
-  const errors = validateSpec(set, { isUpdate: true, skipPods: validateSpec(old, { isUpdate: true }).length > 0 });
+const claimStatusShape: GoStruct = [
+  ['Phase', 'phase', ''],
+  ['AccessModes', 'accessModes', null],
+  ['Capacity', 'capacity', null],
+  ['Conditions', 'conditions', null],
+  ['AllocatedResources', 'allocatedResources', null],
+  ['AllocatedResourceStatuses', 'allocatedResourceStatuses', null],
+  ['CurrentVolumeAttributesClassName', 'currentVolumeAttributesClassName', null],
+  ['ModifyVolumeStatus', 'modifyVolumeStatus', null],
+  ['HealthStatus', 'healthStatus', null],
+];
+
+/** Go writes the fields of the embedded metadata in the claim's own object. */
+const toGoClaims = (claims: Json[] = []): Json =>
+  claims.length === 0
+    ? null
+    : claims.map(({ metadata, spec, status }) => ({
+        ...metadata,
+        Spec: toGoStruct(spec, goClaimSpec),
+        Status: toGoStruct(status, claimStatusShape),
+      }));
+
+const validateImmutableFields = ({ spec }: Json, { spec: old }: Json): FieldError[] => [
+  ...validateImmutableSelector(specPath.child('selector'), spec.selector, old.selector),
+  ...validateImmutableField(
+    specPath.child('volumeClaimTemplates'),
+    toGoClaims(spec.volumeClaimTemplates),
+    toGoClaims(old.volumeClaimTemplates),
+  ),
+  ...['serviceName', 'podManagementPolicy'].flatMap((field) =>
+    validateImmutableField(specPath.child(field), spec[field] ?? '', old[field] ?? ''),
+  ),
+];
+
+export function validateStatefulSetUpdate(set: Json, old: Json, release: Release): FieldError[] {
+  const skipPods = validateSpec(old, release, { isUpdate: true }).length > 0;
+  const errors = validateSpec(set, release, { isUpdate: true, skipPods });
+  if (release.features.namesImmutableStatefulSetFields) return [...errors, ...validateImmutableFields(set, old)];
   if (deepEqual(immutableFields(set.spec), immutableFields(old.spec))) return errors;
   const names = `${mutable
     .slice(0, -1)

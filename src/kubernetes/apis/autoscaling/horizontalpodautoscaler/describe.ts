@@ -18,7 +18,7 @@ import type {
 type MetricText = readonly [label: string, current: string, target: string];
 
 /** The field that the status types of all metric sources share. */
-type CurrentMetric = { current: MetricValueStatus };
+type CurrentMetric = { current?: MetricValueStatus };
 
 const unknown = '<unknown>';
 
@@ -28,12 +28,12 @@ const amountOr = (none: string, amount: string | undefined): string =>
 
 const average = (label: string, target: MetricTarget, now: CurrentMetric | undefined): MetricText => [
   label,
-  now ? amountOr('<nil>', now.current.averageValue) : unknown,
+  now ? amountOr('<nil>', now.current?.averageValue) : unknown,
   formatQuantityCell(target.averageValue),
 ];
 const whole = (label: string, target: MetricTarget, now: CurrentMetric | undefined): MetricText => [
   label,
-  now ? amountOr('<nil>', now.current.value) : unknown,
+  now ? amountOr('<nil>', now.current?.value) : unknown,
   amountOr('<nil>', target.value),
 ];
 
@@ -55,7 +55,7 @@ const metricTexts: Readonly<Record<string, (source: Json, now: CurrentMetric | u
     return average(
       `${goQuote(metric.name)} (target average value):`,
       target,
-      now?.current.averageValue === undefined ? undefined : now,
+      now?.current?.averageValue === undefined ? undefined : now,
     );
   },
   Pods: ({ metric, target }, now) => average(`${goQuote(metric.name)} on pods:`, target, now),

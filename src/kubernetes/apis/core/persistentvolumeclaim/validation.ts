@@ -29,7 +29,7 @@ const goReference: GoStruct = [
   ['Kind', 'kind', ''],
   ['Name', 'name', ''],
 ];
-const goClaimSpec: GoStruct = [
+export const goClaimSpec: GoStruct = [
   ['AccessModes', 'accessModes', null],
   ['Selector', 'selector', null],
   [
