@@ -56,7 +56,7 @@ it('the setting applies after the variable, and a running exam keeps its version
   expect(run('cka-lab', 'cluster new --profile plain --yes', '1.36')).toContain('Kubernetes version: 1.36.');
 
   choose('1.99');
-  run('cka-lab', 'exam start random --tasks 2 --seed 1 --yes');
+  run('cka-lab', 'exam start random --domain storage --tasks 2 --seed 1 --yes');
   choose('1.38');
   const [, host] = /ssh ([\w-]+)/.exec(run('cka-lab', 'exam task 2')) ?? [];
   expect(run('cka-lab', `ssh ${host} kubectl version`)).toContain('Server Version: v1.37.');
