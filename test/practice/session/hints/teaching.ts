@@ -31,13 +31,12 @@ function listHintsAfterCheck({ diagnosis, work, task, results }: DiagnosedScript
 }
 
 function expectMistakeToBeTaught({ name, diagnosis, task }: DiagnosedScript, hints: readonly Hint[]): void {
-  const { kind, gap, slip, repair, command } = diagnosis;
+  const { kind, gap, slip, repair } = diagnosis;
   const { lab } = task;
   const [first] = hints;
   const last = hints.at(-1);
 
-  if (kind === 'mistake' || command !== undefined)
-    expect(repair, `${name} has a repair, or the offer to go back`).not.toEqual([]);
+  if (kind === 'irreversible') expect(repair, `${name} has the offer to go back`).not.toEqual([]);
   if (repair.length > 0) expect(last?.repair?.length, `${name} ends with a repair`).toBeGreaterThan(0);
   else expect(last?.solution, `${name} ends by naming the solution`).toBeDefined();
   if (!gap) return;
