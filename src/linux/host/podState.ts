@@ -117,6 +117,8 @@ export interface ContainerRun {
   asksNetwork?: true;
   /** It is a script that sends requests on its own, unlike a server, which only forwards them. */
   isClientScript?: true;
+  /** It is predicted to repeat requests forever, and to change nothing but logs. */
+  isClientLoop?: true;
   /**
    * Files mounted with a subPath from ConfigMaps and similar volumes, keyed by container path. They keep the contents
    * they had at startup.

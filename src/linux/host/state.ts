@@ -174,4 +174,6 @@ export interface HostState extends HostControlPlaneState, HostKubeletState {
   captures?: PacketCapture[];
   /** The container runtime. `hollow` only pretends to run containers, like the kubelets in the recordings. */
   runtime: 'containerd' | 'hollow';
+  /** Set only in a copy for a check or a search: a run with `isClientLoop` is not simulated any further. */
+  pausesClientLoops?: true;
 }

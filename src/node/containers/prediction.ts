@@ -119,6 +119,9 @@ const requestRatesOf = (world: ContainerWorld): NonNullable<ContainerProgram['se
     perSecond: (count * 1000) / Math.max(1, world.age),
   }));
 
+const hasSideEffects = ({ files, signals, replayLog }: ContainerWorld): boolean =>
+  files.written.length + signals.length > 0 || replayLog?.hadSideEffect === true;
+
 /** Returns the time of the first write, exit or server event after `at`. */
 const nextEventAfter = (
   at: Instant,
@@ -186,6 +189,7 @@ function predictScript(start: ContainerStartContext, image: Image): ContainerPro
     changes: (until): FileChange[] => upTo(until).files.written.filter((change) => change.at <= until),
     waits: result.halted === 'input',
     asksNetwork: world.usesNetwork,
+    isClientLoop: result.halted === 'endless' && world.usesNetwork && !child && !hasSideEffects(world),
     outOfMemory: world.outOfMemory,
     sends: requestRatesOf(world),
     serves: child !== undefined,

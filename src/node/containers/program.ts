@@ -332,6 +332,8 @@ export interface ContainerProgram {
   outOfMemory?: boolean;
   /** The program's behavior also depends on the network. */
   asksNetwork?: boolean;
+  /** The program repeats requests forever, and changes nothing but logs. */
+  isClientLoop?: boolean;
   /** Returns the next instant after `at` at which the program acts without an external trigger. */
   next?(at: Instant): Instant | undefined;
 }

@@ -41,7 +41,7 @@ function findLaggingRuns(sync: PodSyncContext): LaggingRun[] {
   const { record, now } = sync;
   return allContainers(sync.spec).flatMap((container) => {
     const run = getOwn(record.containers, container.name)?.run;
-    if (!run || run.startedAt === 0) return [];
+    if (!run || run.startedAt === 0 || (run.isClientLoop && sync.host.pausesClientLoops)) return [];
     const isLast = run.exit !== undefined && run.exit.at <= now;
     const until = isLast ? (run.exit?.at ?? now) : now;
     const { readAt, read }: Partial<ProgramReplayState> = run.past ?? {};

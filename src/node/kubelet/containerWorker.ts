@@ -168,7 +168,7 @@ function predictionHorizonOf({ context, now }: PodSyncContext, run: ContainerRun
 
 /** Stores the program's predicted exit, if there is one, in `run`, and schedules the next sync. */
 export function recordProgramOutcome(sync: PodSyncContext, run: ContainerRun, program: ContainerProgram): void {
-  updateTask(run, { knownUntil: undefined });
+  updateTask(run, { knownUntil: undefined, isClientLoop: program.isClientLoop || undefined });
   if (program.asksNetwork) updateTask(run, { asksNetwork: true });
   if (program.asksNetwork && program.sends && !program.serves) updateTask(run, { isClientScript: true });
   if (program.provides !== undefined && program.provides > sync.now) {

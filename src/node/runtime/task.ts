@@ -8,6 +8,7 @@ type TaskField =
   | 'asked'
   | 'asksNetwork'
   | 'children'
+  | 'isClientLoop'
   | 'isClientScript'
   | 'kept'
   | 'knownUntil'

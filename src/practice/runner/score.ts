@@ -5,6 +5,7 @@ import { openClusterCopy } from '#cluster/fork.ts';
 import type { Cluster } from '#cluster/index.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { type CheckResult, gradeLab, type Lab, type LabScore, type LabSnapshot } from '../labs/index.ts';
+import { pauseClientLoops } from './clientLoops.ts';
 import { waitForNodeMonitor } from './nodeMonitor.ts';
 import { type AnswerFile, createAnswerFileReader, findAnswerFile, type WorkFileReader } from './userFiles.ts';
 import { createLabWorld } from './world.ts';
@@ -26,7 +27,7 @@ function nameGradedCopies(result: CheckResult, find: (path: string) => AnswerFil
 export function scoreLab(lab: Lab, cluster: Cluster, before: LabSnapshot, directory: WorkFileReader): LabScore {
   const { state } = cluster;
   const score = runCancelable(() => {
-    const copy = openClusterCopy(state);
+    const copy = openClusterCopy(lab.incident ? pauseClientLoops(state) : state);
     const world = createLabWorld(copy, { isGrader: true });
     // A correct edit counts even if the API server is still restarting. The checks' own restarts are quick.
     const recoveredAt = findRecoveryTime(world.hosts, world.now);
