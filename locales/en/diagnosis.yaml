@@ -94,6 +94,7 @@ verdict:
   partial: '{step} changed {subject}, but that is only a part of the repair, so the check "{title}" still fails.'
   moduleNotAtBoot: '{step} loaded the module {name} on {host}, but it is not loaded at boot, so the check "{title}" still fails.'
   undo: Undoing this makes the check "{title}" pass.
+  harm: This change would fail the check "{title}" even if everything else were repaired.
   traced: '{state}, and the present failure leads back to this value.'
   namespace: '{subject} is in namespace {found}, but it belongs in {wanted}.'
 item:
@@ -109,6 +110,7 @@ observed:
   sameSince: It has failed since {step}.
   finding: 'Expected: {expected}. Found: {found}.'
   permanent: This cannot be undone.
+  blocking: A change of yours will block the repair of the fault.
   standing: These changes of yours are still in place, and the task can be solved without them.
 step:
   command: your {line} at {time}

@@ -92,6 +92,7 @@ verdict:
   moduleNotAtBoot: '{step}(으)로 {host}에 {name} 모듈을 로드했지만, 부팅할 때는 로드되지 않아 "{title}" 검사가 아직 실패합니다.'
   partial: '{step}(으)로 {subject}을(를) 변경했지만, 필요한 수정의 일부일 뿐이어서 "{title}" 검사가 아직 실패합니다.'
   undo: 이 변경을 되돌리면 "{title}" 검사를 통과합니다.
+  harm: 다른 모든 것을 고치더라도 이 변경 때문에 "{title}" 검사가 실패합니다.
   traced: '{state}. 현재 장애를 추적하면 이 값에 이릅니다.'
   namespace: '{subject}이(가) {wanted} 네임스페이스가 아닌 {found} 네임스페이스에 있습니다.'
 item:
@@ -107,6 +108,7 @@ observed:
   sameSince: '{step} 이후로 실패하고 있습니다.'
   finding: '기댓값: {expected}. 실제 값: {found}.'
   permanent: 이 작업은 되돌릴 수 없습니다.
+  blocking: 직접 변경한 내용이 장애 복구를 가로막습니다.
   standing: 직접 변경한 다음 내용이 아직 남아 있으며, 이 변경 없이도 문제를 해결할 수 있습니다.
 step:
   command: '{time}에 실행한 {line} 명령'

@@ -27,6 +27,7 @@ import { review } from '../practice/labs/review.property.ts';
 import { protectedTargets } from '../practice/labs/targets.property.ts';
 import { drillAccuracy } from '../practice/session/drills/accuracy.property.ts';
 import { finalChecks } from '../practice/session/finalChecks/cases.property.ts';
+import { wrongGuesses } from '../practice/session/hints/guesses.property.ts';
 import { sideEffects } from '../practice/sideEffects/damage.property.ts';
 import { builtLabTest } from '../shipped/labTest.property.ts';
 import { builtRecordings } from '../shipped/recorded.property.ts';
@@ -72,6 +73,7 @@ export const properties: readonly Property[] = [
   tutorialRecovery,
   variants,
   whyRoutes,
+  wrongGuesses,
 ];
 
 export function getProperty(name: string): Property {

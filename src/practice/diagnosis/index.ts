@@ -4,8 +4,10 @@
 import { listStoredObjects } from '#cluster/storedObjects.ts';
 import { fnv32, runCancelable, WorkBudget } from '#lib/sim/index.ts';
 import { type CheckResult, checkStatusOf, sortFailures } from '../labs/index.ts';
+import { pauseClientLoops } from '../runner/clientLoops.ts';
 import { Attempts, isAttempt } from './blame/attempts.ts';
 import type { BlameContext } from './blame/index.ts';
+import { listScriptWriters } from './blame/writers.ts';
 import { listStateDifferences, listUserChanges } from './compare/index.ts';
 import { explainMissingNamespace } from './explain/namespace.ts';
 import {
@@ -21,6 +23,7 @@ import { measureSlipGain } from './explain/slipGain.ts';
 import type { Statement } from './explain/statement.ts';
 import { explainUnapplied } from './explain/unapplied.ts';
 import { parseDocuments } from './files.ts';
+import { explainIncident } from './incident/explain.ts';
 import { findStepNumber } from './ownSteps.ts';
 import { phrase } from './phrases.ts';
 import { createTypist, listRepairSteps } from './repair/index.ts';
@@ -143,18 +146,15 @@ function createBlameContext(
   return { task, work, comparison, attempts: new Attempts(task, work, solution) };
 }
 
-/**
- * A mistake or a blamed command without a repair ends with the offer to go back. A lab with steps has no record to go
- * back in, and the diagnosis of an incident proves no loss.
- */
+/** A lab with steps has no record to go back in. */
 function typeRepairOrRetry(task: DiagnosedTask, work: Work, statement: Statement, solution?: ScriptRun): RepairStep[] {
-  const { kind, isPermanent, step, typeRepair } = statement;
+  const { isPermanent, step, typeRepair } = statement;
   const typed = typeRepair?.();
-  if (typed || task.lab.steps || task.lab.incident || !(isPermanent || step || kind === 'mistake'))
-    return listRepairSteps(typed);
-
-  return listRepairSteps(adviseRetry(task, work, step, solution));
+  return listRepairSteps(typed || task.lab.steps || !isPermanent ? typed : adviseRetry(task, work, step, solution));
 }
+
+const findSolutionLine = ({ commands = [], edit }: Statement, solution: ScriptRun): string | undefined =>
+  (commands[0] ?? (edit && listScriptWriters(solution, edit)[0]))?.line;
 
 function hasChanges(task: DiagnosedTask, { state }: Work): boolean {
   const uids = new Set(listStoredObjects(state).map(({ metadata }) => metadata.uid));
@@ -191,7 +191,12 @@ export function diagnose(
 
   const failures: Failures = [first, ...rest];
   const checks = failed.map(({ id }) => id);
-  const verifier = Verifier.of(task, work.state, new WorkBudget(options.maxWork), failures);
+  const verifier = Verifier.of(
+    task,
+    lab.incident ? pauseClientLoops(work.state) : work.state,
+    new WorkBudget(options.maxWork),
+    failures,
+  );
   return runCancelable(() => {
     const usesSolution = !lab.incident && !lab.steps && lab.solution.trim() !== '';
     const context = usesSolution ? createBlameContext(verifier, work, failures, options) : undefined;
@@ -199,7 +204,9 @@ export function diagnose(
     const statement = context
       ? explainFailures(verifier, context, failures, options.isQuick)
       : (tryWithinBudget(() => explainUnapplied(verifier, work)) ??
-        explainOwnChanges(verifier, work, failures, options.isQuick));
+        (lab.incident
+          ? explainIncident(verifier, work)
+          : explainOwnChanges(verifier, work, failures, options.isQuick)));
     const isComplete = !verifier.hasStoppedEarly;
     const hasTried = (statement?.step ?? statement?.slip ?? context?.attempts.listRelevantFailures()[0]) !== undefined;
     const hasStarted = isChanged || hasTried;
@@ -209,6 +216,9 @@ export function diagnose(
     const correction = options.isQuick ? undefined : statement.typeCorrection?.();
     const typeSteps = (): RepairStep[] =>
       correction ? listRepairSteps(correction) : typeRepairOrRetry(task, work, statement, comparison?.reference);
+    const repair = options.isQuick ? [] : typeSteps();
+    const needsSolution = comparison && !options.isQuick && repair.length === 0;
+    const solutionLine = needsSolution && findSolutionLine(statement, comparison.reference);
     const diagnosis: Diagnosis = {
       kind,
       checks,
@@ -221,12 +231,14 @@ export function diagnose(
       evidence,
       ...(statement.unexplained && { unexplained: statement.unexplained }),
       key: String(fnv32(key)),
+      ...(statement.isGuess && { isGuess: true }),
       ...(statement.isTraced && { isTraced: true }),
       ...(statement.lacksOnlyAnswers && { lacksOnlyAnswers: true }),
       ...(statement.slip && { slip: statement.slip }),
       ...(statement.gain && { gain: statement.gain }),
       command: findStepNumber(work, step),
-      repair: options.isQuick ? [] : typeSteps(),
+      repair,
+      ...(solutionLine && { solutionLine }),
       ...(statement.typeCorrection && !correction && { needsWay: true }),
       ...teach({ task, state: work.state, results: failures, docs: options.docs, comparison }, statement),
     };

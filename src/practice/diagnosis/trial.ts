@@ -6,6 +6,7 @@ import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import type { Json } from '#lib/json.ts';
 import { updateYamlText } from '#lib/yaml/yamlEdit.ts';
+import { emptyFilter } from '#linux/host/filterRules.ts';
 import { fileAt, openMarkOf, removeFile } from '#linux/host/index.ts';
 import { scoreFindings } from '../labs/grade.ts';
 import { type CheckResult, givenFilesOf, type LabCluster } from '../labs/index.ts';
@@ -76,7 +77,7 @@ function changeHost(cluster: Cluster, name: string, edits: readonly Difference[]
     else delete host.packages?.[subject];
 
   for (const edit of edits.filter((each) => each.type === 'kernel'))
-    if (host.kernel) host.kernel = applyValues(host.kernel, [{ ...edit, type: 'field' }]);
+    if (host.kernel) host.kernel = applyValues({ filter: emptyFilter(), ...host.kernel }, [{ ...edit, type: 'field' }]);
   cluster.touch(name);
 
   const world = createLabWorld(cluster);
@@ -114,8 +115,8 @@ export function listUsers(state: ClusterState, { kind, metadata, spec }: KubeObj
 /** Tasks often forbid recreating a workload, so one that uses a volume is scaled to zero instead. */
 export const isScalable = ({ kind }: KubeObject): boolean => kind === 'Deployment' || kind === 'StatefulSet';
 
-/** Stops or recreates the users of the object too, and frees the volume of a PVC. */
-function recreate(cluster: Cluster, stored: KubeObject, manifest: KubeObject): void {
+/** Stops or recreates the users of the object too, and frees the volume of a PVC. Without `manifest`, it stays deleted. */
+function recreate(cluster: Cluster, stored: KubeObject, manifest: KubeObject | undefined): void {
   const world = createLabWorld(cluster);
   const all = listUsers(cluster.state, stored);
   const scaled = all.filter(isScalable);
@@ -132,7 +133,8 @@ function recreate(cluster: Cluster, stored: KubeObject, manifest: KubeObject): v
   ))
     world.kubectl(['patch', 'pv', spec.volumeName, '-p', '{"spec":{"claimRef":null}}'], {});
 
-  for (const object of [manifest, ...users.toReversed().map(toWritten)]) runKubectl(world, 'create', object);
+  for (const object of [...(manifest ? [manifest] : []), ...users.toReversed().map(toWritten)])
+    runKubectl(world, 'create', object);
   for (const workload of scaled) runKubectl(world, `scale --replicas=${workload.spec.replicas}`, workload);
 }
 
@@ -240,15 +242,49 @@ export function applyEdits(mine: ClusterState, differences: readonly Difference[
   return { cluster, recreated };
 }
 
+const isAccepted = (cluster: Cluster, object: KubeObject): boolean =>
+  runKubectl(createLabWorld(cluster), 'replace', object).status === 0;
+
+/** Like `applyEdits`, but does not let the API server refuse or postpone the change of a PVC that is in use. */
+export function forceEdits(state: ClusterState, edits: readonly Difference[]): Cluster {
+  const isOfClaim = (edit: Difference): boolean =>
+    edit.subject.startsWith('PersistentVolumeClaim/') &&
+    (isPart(edit) ? edit.path[0] === 'spec' : edit.type === 'object' && !edit.reference);
+  const ofClaims = edits.filter(isOfClaim);
+  const { cluster } = applyEdits(state, subtract(edits, ofClaims));
+
+  for (const [id, group] of Map.groupBy(ofClaims, ({ subject }) => subject)) {
+    const stored = indexObjects(cluster.state).get(id);
+    const parts = group.filter(isPart);
+    if (!stored || (parts.length > 0 && isAccepted(cluster, editStored(stored, parts)))) continue;
+    recreate(cluster, stored, parts.length > 0 ? applyValues(toWritten(stored), parts) : undefined);
+  }
+  return cluster;
+}
+
 export function listFailures(
   { lab, before }: Omit<DiagnosedTask, 'start'>,
   cluster: Cluster,
   checks = lab.checks,
 ): CheckResult[] {
   const files = givenFilesOf(lab);
-  const { results } = scoreLab({ ...lab, checks }, cluster, before, (path) => files[path]);
+  // Only the points depend on `reported`, whose tests are slow.
+  const specs = lab.incident ? checks.map((spec) => ({ ...spec, reported: undefined })) : checks;
+  const { results } = scoreLab({ ...lab, checks: specs }, cluster, before, (path) => files[path]);
   return results.filter(({ findings }) => findings.length > 0);
 }
+
+type CheckFindings = Pick<CheckResult, 'id' | 'findings'>;
+
+const hasFinding = (results: readonly CheckFindings[], id: string, expected: string): boolean =>
+  results.some((result) => result.id === id && result.findings.some((finding) => finding.expected === expected));
+
+/** Whether a finding of `before` is gone, although its check may still fail. */
+export const lacksFinding = (before: readonly CheckResult[], after: readonly CheckResult[]): boolean =>
+  before.some(({ id, findings }) => findings.some(({ expected }) => !hasFinding(after, id, expected)));
+
+export const sharesFinding = ({ id, findings }: CheckFindings, others: readonly CheckFindings[]): boolean =>
+  findings.some(({ expected }) => hasFinding(others, id, expected));
 
 /** An incident with several faults can earn points although the checks of all its symptoms fail. */
 export const countPoints = (

@@ -43,6 +43,11 @@ export interface Work {
   state: ClusterState;
 }
 
+export interface RecordedWork {
+  task: DiagnosedTask;
+  work: Work;
+}
+
 /** A message of `locales/LANGUAGE/diagnosis.yaml`. It may have inline code. */
 export interface Phrase {
   key: string;
@@ -111,6 +116,8 @@ export interface Diagnosis {
   isHidden: boolean;
   /** No trial has proved the mistake, but the chain of `why` ends at it. */
   isTraced?: true;
+  /** The user's change in an incident fails a check even on the solved cluster, so the first hint names it. */
+  isGuess?: true;
   /** All that remains is to write answer files, which do not exist yet. */
   lacksOnlyAnswers?: boolean | undefined;
   where: Phrase;
@@ -128,6 +135,8 @@ export interface Diagnosis {
   concept: string | undefined;
   /** These steps have been typed on a copy. Empty if the caller did not ask for them. */
   repair: readonly RepairStep[];
+  /** The solution's command for this mistake. Set only if there is no `repair`. */
+  solutionLine?: string;
   evidence: Evidence | undefined;
   /** Set if the mistake is a careless one. */
   slip?: DiagnosedSlip | undefined;

@@ -16,12 +16,12 @@ import {
   type Restart,
   signatureOf,
 } from './compare/difference.ts';
-import { listUserChanges } from './compare/index.ts';
+import { listStateDifferences } from './compare/index.ts';
 import { subtract } from './compare/values.ts';
 import { addsFinding, corruptsFile, displacesClaim, losesStorage } from './damage.ts';
 import { forkCluster, type RepeatedLine, repeatLines } from './scripts.ts';
 import { listImpliedRestarts } from './search/restarts.ts';
-import { applyEdits, countPoints, listFailures, type Trial } from './trial.ts';
+import { applyEdits, countPoints, forceEdits, lacksFinding, listFailures, sharesFinding, type Trial } from './trial.ts';
 import type { DiagnosedTask, RepairStep } from './types.ts';
 import { type Draft, RepairTerminal, waitFor } from './typing.ts';
 
@@ -59,12 +59,12 @@ export interface TypedRepair {
   readonly effects: readonly CommandEffects[];
 }
 
-/** Every step has succeeded, some changes of the user's are gone, and no storage is. No check has been graded. */
+/** Every step has succeeded, some differences from an incident's solution are gone, and no storage is. No check has been graded. */
 export interface TypedUndoing {
   readonly [proof]: true;
   readonly undoing: readonly RepairStep[];
-  /** The steps only restart a program that still runs with what the user has replaced. */
-  readonly isRestart: boolean;
+  /** The steps complete the repair of a fault, instead of undoing needless changes. */
+  readonly isRepair?: boolean;
 }
 
 export interface Gain {
@@ -322,10 +322,19 @@ export class Verifier {
 
   /** Whether a finding is gone after these edits, although its check may still fail. */
   removesFinding(edits: readonly Difference[]): boolean {
-    const after = this.listFailed(this.run(edits).cluster, this.failed);
-    const remains = (id: string, expected: string): boolean =>
-      after.some((result) => result.id === id && result.findings.some((finding) => finding.expected === expected));
-    return this.results.some(({ id, findings }) => findings.some(({ expected }) => !remains(id, expected)));
+    return lacksFinding(this.results, this.listFailed(this.run(edits).cluster, this.failed));
+  }
+
+  /**
+   * The solution is the repair here. `restored` puts the user's values back into the solved cluster, and `edit` stands for
+   * all of them. Returns a proof for each check that then has one of its present findings. It ignores the budget.
+   */
+  proveOnSolved(solved: ClusterState, edit: Difference, restored: readonly Difference[]): Necessary[] {
+    // While a symptom remains, this check only repeats the others.
+    const isRebooted = this.results.some(({ findings }) => findings.some(({ slip }) => slip === 'reboot'));
+    const checks = this.failed.filter(({ id }) => id !== 'reboot' || isRebooted);
+    const failures = restored.length > 0 ? this.listFailed(forceEdits(solved, restored), checks) : [];
+    return failures.flatMap((check) => (sharesFinding(check, this.results) ? { [proof]: true, edit, check } : []));
   }
 
   /** Returns the points that a part of a proven repair gains by itself. */
@@ -375,19 +384,19 @@ export class Verifier {
     return check && { [proof]: true, edit, check };
   }
 
-  /** An undo needs no gain, because a fault can mask it. Fewer changes remain after each one, so hints cannot loop. */
-  proveUndoing(draft: Draft, changes: readonly Difference[]): TypedUndoing | undefined {
+  /** It needs no gain, because a fault can mask that. Fewer differences from `solved` remain, so hints cannot loop. */
+  proveUndoing(draft: Draft, changes: readonly Difference[], solved: ClusterState): TypedUndoing | undefined {
     const terminal = new RepairTerminal(this.state, 2);
     const undoing = terminal.typeDraft(draft);
     if (!undoing?.length) return undefined;
 
     const { cluster } = terminal;
     cluster.advance(cluster.now + waits.long * 1000);
-    const standing = listUserChanges(this.task, cluster.state).map(signatureOf);
-    const isUndone = !changes.some((change) => standing.includes(signatureOf(change)));
+    const standing = listStateDifferences(this.task, cluster.state, solved).map(signatureOf);
+    const isUndone = !changes.some((change) => !isRestart(change) && standing.includes(signatureOf(change)));
     if (!isUndone || losesStorage(this.state, cluster.state)) return undefined;
 
-    return { [proof]: true, undoing, isRestart: changes.every(isRestart) };
+    return { [proof]: true, undoing };
   }
 
   /** Without `shell`, it types the draft in a new one. */

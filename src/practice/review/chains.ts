@@ -2,7 +2,7 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { deepEqual } from '#lib/json.ts';
-import { repairFault } from '../diagnosis/incidentHints.ts';
+import { repairFault } from '../diagnosis/incident/evidence.ts';
 import { explainReportedSymptom, followSymptom } from '../diagnosis/why/symptom.ts';
 import type { PlannedFault } from '../labs/index.ts';
 import type { FaultChain } from './record.ts';

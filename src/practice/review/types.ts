@@ -22,7 +22,7 @@ export interface ReviewedCommand {
   changed: boolean;
   /** The command had already made a change before another step came in between. */
   continued: boolean;
-  /** The IDs of the checks that started to pass, and of those that stopped passing. */
+  /** The IDs of the checks that started to pass, and of those that stopped passing. In an incident, `broke` has those that the command harms. */
   passed: readonly string[];
   broke: readonly string[];
   /** The files and the standard input that a command in the user's own shell read. */
@@ -33,7 +33,7 @@ export interface ReviewedCheck {
   id: string;
   title: string;
   weight: number;
-  /** `intact` held throughout. `failed` and `unknown` are used only if some states could not be graded. */
+  /** `intact` held throughout. `failed` and `unknown` are used if some states could not be graded, or if no command is to blame. */
   outcome: 'passed' | 'intact' | 'broken' | 'never reached' | 'failed' | 'unknown';
   /** The command with which the check last started to pass or was broken. */
   command: number | null;

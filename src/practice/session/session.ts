@@ -99,7 +99,7 @@ export class Session {
   /** Whether to ask before the open lab is ended or replaced, because work would be lost or a test would be graded. */
   hasUnsavedWork(): boolean {
     const open = this.current();
-    return open !== undefined && hasUnsavedWork(this.store, open, () => this.reviews.mayHaveStarted());
+    return open !== undefined && hasUnsavedWork(this.store, open, () => this.reviews.openWork().mayHaveStarted());
   }
 
   /** Whether Docs shows only the headings of the sections to memorize. `pages` always has their text. */

@@ -24,5 +24,5 @@ it('keeps the open loss, the solved retest and the open record of 1.8.0', () => 
   expect(open).toMatchObject([{ subject: 'wl-hpa-behavior', next: 'repair' }]);
   expect(retests).toMatchObject([{ loss: { subject: 'st-default-class' }, result: { points: 100 }, hasClosed: true }]);
   // Without the saved states of the record, there is no diagnosis.
-  expect(session.reviews.diagnoseOpenLab(session.check().results).diagnosis?.kind).toBe('unfinished');
+  expect(session.reviews.openWork().diagnose(session.check().results).diagnosis?.kind).toBe('unfinished');
 });

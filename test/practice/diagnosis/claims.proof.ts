@@ -111,13 +111,14 @@ it('finds the setting that a check names in a file that was replaced', () => {
   ]);
 });
 
-it('offers to go back if a mistake has no repair', () => {
-  const { diagnosis } = new ScriptedTask(getTask('ts-cross-node-traffic').load(0)).diagnoseScript(
-    'ssh node01 sudo iptables -F INPUT\nssh node02 sudo iptables -F INPUT',
-  );
-  expect(diagnosis?.repair.map(({ command }) => command)).toEqual([
-    expect.stringMatching(/^cka-lab review --retry \d$/),
-  ]);
+it('offers to go back only if a mistake cannot be undone', () => {
+  const listRetries = (id: string, script: string): boolean[] => {
+    const lab = getTask(id).load(0);
+    const { diagnosis } = new ScriptedTask(lab).diagnoseScript(lab.wrong[script] ?? expect.unreachable());
+    return diagnosis?.repair.filter(({ retry }) => retry !== undefined).map(Boolean) ?? expect.unreachable();
+  };
+  expect(listRetries('ca-containerd-cgroup-packages', 'older-packages.sh')).toEqual([]);
+  expect(listRetries('ts-etcd-cert-path', 'cluster-ca-overwritten.sh')).toEqual([true]);
 });
 
 it('describes no mistake as an omission or a thought, because a typed value leaves the same state', () => {

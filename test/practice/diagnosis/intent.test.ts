@@ -45,8 +45,8 @@ it.each([
 
 it.each([
   ['api', 'ssh controlplane sudo crictl ps -a'],
-  ['metrics', 'kubectl get apiservice v1beta1.metrics.k8s.io'],
-])('starts a fault of the control plane with the symptom %s with its own command', (symptom, command) => {
+  ['metrics', 'kubectl get pods,services,endpointslices -n kube-system -l k8s-app=metrics-server'],
+])('has its own command for a fault of the control plane with the symptom %s', (symptom, command) => {
   expect(guideOf({ layer: 'control-plane', symptom }).overview).toBe(command);
 });
 

@@ -2,11 +2,12 @@
 // @module-tag nightly
 import { expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
-import { findStandingChanges } from '#practice/diagnosis/explain/standingChanges.ts';
+import { findStandingChanges } from '#practice/diagnosis/incident/standingChanges.ts';
 import { forkCluster, recordLines, splitScript } from '#practice/diagnosis/scripts.ts';
 import { countPoints, listFailures } from '#practice/diagnosis/trial.ts';
 import { scoreFindings } from '#practice/labs/grade.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
+import { sentence } from '#practice/why/steps.ts';
 import { expectMasked } from '../../masks.ts';
 import {
   createIncident,
@@ -16,6 +17,7 @@ import {
   grade,
   prepareIncident,
 } from '../labs/incidents/proof.ts';
+import { sampleDiagnosis } from './sample.ts';
 import { formatDiagnosis, ScriptedTask } from './scripts.ts';
 
 function diagnoseIncident(fault: string, script: string): string {
@@ -60,18 +62,37 @@ it('names a second wrong value that only new Pods show', () => {
   ).toMatchSnapshot();
 });
 
-it('undoes a traced value, and lists the changes that still stand', () => {
+it('undoes a guess, and lists the changes that still stand', () => {
   const lab = createIncidentWith('database-password');
   const { front } = drawValuesOf(getFault('database-password'));
   const patch = '[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 81}]';
   const scripted = new ScriptedTask(lab, prepareIncident(lab));
   const work = recordLines(scripted.task, [`kubectl patch svc ${front} -n ${lab.namespace} --type=json -p '${patch}'`]);
   const { diagnosis = expect.unreachable() } = scripted.diagnoseWork(work);
-  const listed = { ...diagnosis, ...findStandingChanges(scripted.task, work) };
+  const listed = { ...diagnosis, ...findStandingChanges({ task: scripted.task, work }) };
   expectMasked([diagnosis, listed].map(formatDiagnosis).join('\n')).toMatchSnapshot();
 });
 
+it('names the change that blocks the repair of a fault', () => {
+  const lab = createIncidentWith('apiserver-flag');
+  const scripted = new ScriptedTask(lab, prepareIncident(lab));
+  const path = '/etc/kubernetes/manifests/etcd.yaml';
+  const work = recordLines(scripted.task, [
+    `ssh controlplane sudo mv ${path} /tmp/`,
+    'ssh node01 sudo touch /etc/notes',
+  ]);
+  const obstacle = { text: sentence('hints.onlyNewPods'), where: [{ host: 'controlplane', path }] };
+  const blocking = findStandingChanges({ task: scripted.task, work }, obstacle);
+  expectMasked(formatDiagnosis({ ...sampleDiagnosis, ...blocking })).toMatchSnapshot();
+});
+
 it('says that a repair is only partial', () => {
+  const patch = '[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 53}]';
+  const script = `kubectl patch service kube-dns -n kube-system --type=json -p '${patch}'`;
+  expectMasked(diagnoseIncident('kube-dns-port', script)).toMatchSnapshot();
+});
+
+it('says that only a restart is missing', () => {
   const lab = createIncidentWith('max-pods');
   const [first = ''] = splitScript(lab.incident.faults[0]?.repair ?? '');
   const { diagnosis } = new ScriptedTask(lab, prepareIncident(lab)).diagnoseScript(`${first}\nsleep 60`);

@@ -92,6 +92,19 @@ it('traces a failure to a value for which no repair is known', () => {
   expect(formatDiagnosis(diagnosis)).toMatchSnapshot();
 });
 
+it('undoes a change in a task without a solution', () => {
+  const conditions = [{ that: 'object.spec.replicas == 0', expect: 'no replicas' }];
+  const target = { resource: 'deployments.apps', namespace: 'default', name: 'web', conditions };
+  const scripted = new ScriptedTask({
+    ...(reviewLabs[0] as Lab),
+    solution: '',
+    prepare: ['kubectl create deployment web --image=nginx:1.29 --replicas=0'],
+    checks: [{ id: 'stopped', kind: 'object', title: 'It is stopped', weight: 100, ...target }],
+  });
+  const { diagnosis } = scripted.diagnoseScript('kubectl scale deployment web --replicas=1');
+  expect(formatDiagnosis(diagnosis)).toMatchSnapshot();
+});
+
 it('quotes the title of a broken check that has no item', () => {
   const conditions = [{ that: 'object.metadata.generation == 1', expect: 'the first generation' }];
   const target = { resource: 'deployments.apps', namespace: 'default', name: 'web', conditions };

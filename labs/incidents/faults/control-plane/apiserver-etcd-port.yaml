@@ -14,6 +14,9 @@ evidence:
   run: ssh controlplane 'sudo crictl logs --tail=5 $(sudo crictl ps -aq --name kube-apiserver | head -n 1)'
   pattern: ':2380|Error creating leases'
   isError: true
+  unless:
+    run: kubectl get namespace kube-system
+    pattern: Active
 investigation: |
   # List the containers of the control plane
   # kube-apiserver keeps exiting, while etcd is running.

@@ -14,6 +14,9 @@ inject:
 evidence:
   run: kubectl describe deployment metrics-server -n kube-system | grep -i port
   pattern: 4443/TCP
+  unless:
+    run: kubectl describe deployment metrics-server -n kube-system
+    pattern: secure-port=4443
 investigation: |
   # Look at metrics-server, which provides the Metrics API
   # It is not ready.

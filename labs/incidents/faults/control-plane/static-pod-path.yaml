@@ -14,6 +14,9 @@ inject:
 evidence:
   run: ssh controlplane sudo grep staticPodPath /var/lib/kubelet/config.yaml
   pattern: manifest$
+  unless:
+    run: ssh controlplane sudo ls /etc/kubernetes/manifest/
+    pattern: kube-apiserver
 investigation: |
   # List the containers of the control plane
   # None is running, so suspect the kubelet, which starts them all.

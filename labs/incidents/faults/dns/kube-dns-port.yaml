@@ -14,6 +14,9 @@ inject:
 evidence:
   run: kubectl describe service kube-dns -n kube-system
   pattern: 'TargetPort: +5353'
+  unless:
+    run: kubectl describe configmap coredns -n kube-system
+    pattern: ':5353 '
 trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.

@@ -11,6 +11,9 @@ inject:
 evidence:
   run: kubectl get service kube-dns -n kube-system -o wide
   pattern: k8s-app=coredns
+  unless:
+    run: kubectl get pods -n kube-system -l k8s-app=coredns -o name
+    pattern: ^pod/
 trace: |
   # Read the log of __FRONT__
   # It cannot resolve the name of its backend.

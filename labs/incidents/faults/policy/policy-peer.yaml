@@ -18,6 +18,9 @@ inject:
 evidence:
   run: kubectl describe networkpolicy __STORE__ -n __NS__
   pattern: app=__BACK__-api
+  unless:
+    run: kubectl get pods -n __NS__ -l app=__BACK__-api -o name
+    pattern: ^pod/
 initClient: __BACK__
 investigation: |
   # List the Pods

@@ -14,6 +14,9 @@ inject:
 evidence:
   run: kubectl describe networkpolicy __TIER__ -n __NS__
   pattern: 'To Port: 80/TCP'
+  unless:
+    run: kubectl describe configmap __TIER__-config -n __NS__
+    pattern: listen +80\b
 trace: |
   # Look at the endpoints
   # Every Service has some, so check whether a NetworkPolicy drops the packets.

@@ -14,6 +14,9 @@ inject:
 evidence:
   run: kubectl describe ingress __FRONT__ -n __NS__
   pattern: __FRONT__:8443
+  unless:
+    run: kubectl get service __FRONT__ -n __NS__
+    pattern: \b8443[/:]
 investigation: |
   # Compare the Ingress with its Service
   # The backend has no endpoints, because the Service has no port 8443.

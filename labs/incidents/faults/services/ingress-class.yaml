@@ -13,6 +13,9 @@ inject:
 evidence:
   run: kubectl get ingress,ingressclass -n __NS__
   pattern: /__FRONT__ +nginx
+  unless:
+    run: kubectl get ingressclass nginx -o name
+    pattern: ^ingressclass
 investigation: |
   # Compare the Ingress with the classes that exist
   # A 404 from the controller means that it has no rule for the request. It serves only its own class.

@@ -14,6 +14,9 @@ inject:
 evidence:
   run: kubectl describe service __TIER__ -n __NS__
   pattern: 'TargetPort: +web'
+  unless:
+    run: kubectl get deployment __TIER__ -n __NS__ -o jsonpath='{..ports[*].name}'
+    pattern: \bweb\b
 investigation: |
   # Look at the endpoints of the Services
   # The slice of `__TIER__` has no port.

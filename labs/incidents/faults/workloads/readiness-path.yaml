@@ -16,6 +16,9 @@ inject:
 evidence:
   run: kubectl describe pods -n __NS__ -l app=__BACK__ | grep Readiness
   pattern: /ready 
+  unless:
+    run: kubectl rollout status deployment __BACK__ -n __NS__ --watch=false
+    pattern: successfully
 investigation: |
   # List the Pods
   # The new Pod of `__BACK__` runs, but is not ready.

@@ -18,7 +18,7 @@ import type { ScriptStep } from '../scripts.ts';
 import type { Comparison } from '../search/comparison.ts';
 import { addPreparation } from '../search/preparation.ts';
 import { listReaders } from '../search/restarts.ts';
-import type { DiagnosedTask, Work, WorkStep } from '../types.ts';
+import type { DiagnosedTask, RecordedWork, Work, WorkStep } from '../types.ts';
 import { type Attempts, hasError, isPlainDryRun, listWrites } from './attempts.ts';
 import { isMisplaced } from './misplaced.ts';
 import {
@@ -103,7 +103,8 @@ function findRestartSince(work: Work, change: WorkStep, restart: Restart): WorkS
   });
 }
 
-function traceRestart({ task, work }: BlameContext, restart: Restart): Origin | undefined {
+/** Returns the change that needs this restart. */
+export function traceReconfiguration({ task, work }: RecordedWork, restart: Restart): Origin | undefined {
   for (const configuration of listStateDifferences(task, work.state, task.start)) {
     if (isRestart(configuration) || (configuration.type === 'field' && configuration.path[0] === 'metadata')) continue;
     if (configuration.type === 'file' && configuration.mine?.directory) continue;
@@ -175,7 +176,7 @@ export function traceOrigin(context: BlameContext, edit: Difference, hasFreeName
   ];
   const attempt = traceAttempts(work, [...attempts.listAimedAt(edit, hasFreeName), ...versions]);
   const failure = attempt && isMistake(attempt) ? attempt : undefined;
-  if (isRestart(edit)) return failure ?? traceRestart(context, edit) ?? untouched();
+  if (isRestart(edit)) return failure ?? traceReconfiguration(context, edit) ?? untouched();
 
   const written = isPending(edit)
     ? undefined

@@ -7,12 +7,23 @@ import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { deepEqual } from '#lib/json.ts';
 import { candidateHome } from '../../runner/userFiles.ts';
 import { isReadOnly } from '../../walkthrough/readOnly.ts';
-import { type Difference, isPart, isSameSubject, keyOf, type Place } from '../compare/difference.ts';
+import {
+  type Difference,
+  type FieldPath,
+  isExtra,
+  isMissing,
+  isPart,
+  isSameSubject,
+  keyOf,
+  type Place,
+} from '../compare/difference.ts';
+import { readKernelSettings } from '../compare/hostDifferences.ts';
 import { readDocument } from '../compare/index.ts';
 import { objectsOf, parseObjectId, provisionedPrefix, summarizeRelease } from '../compare/objects.ts';
 import { listScalars, subtract, valueAt } from '../compare/values.ts';
 import { findFile, findHost } from '../files.ts';
 import type { ScriptRun, ScriptStep } from '../scripts.ts';
+import { findReleaseChange } from '../text/states.ts';
 import type { Work, WorkStep } from '../types.ts';
 import { asWholeValue, hasValue, splitWords } from '../words.ts';
 
@@ -38,13 +49,40 @@ function readPlace(state: ClusterState, difference: Difference): unknown {
     case 'release':
       return summarizeRelease(objectsOf(state), subject);
     case 'kernel':
-      return valueAt(host?.kernel, difference.path);
+      return host && valueAt(readKernelSettings(host), difference.path);
     case 'package':
       return host?.packages?.[subject];
     case 'unit':
       return host?.units[subject]?.active === 'active';
     default:
       return { ...findFile(state, difference), at: undefined };
+  }
+}
+
+/** Like `readPlace`, but only the part that a sentence about this difference quotes. Another command may have written the rest. */
+function readQuotedPart(state: ClusterState, difference: Difference): unknown {
+  const whole = readPlace(state, difference);
+  const select = (path: FieldPath): unknown => [whole !== undefined, valueAt(whole, path)];
+  if (isMissing(difference) || isExtra(difference)) return whole;
+
+  switch (difference.type) {
+    case 'package':
+      return select([difference.mine?.version === difference.reference?.version ? 'held' : 'version']);
+    case 'release':
+      return select(findReleaseChange(difference)?.path ?? []);
+    case 'file': {
+      const { text, mode, owner } = findFile(state, difference) ?? {};
+      return difference.mine?.text === difference.reference?.text ? [mode, owner] : text;
+    }
+    case 'field': {
+      const { mine, reference } = difference;
+      const extra =
+        Array.isArray(mine) && Array.isArray(reference) ? subtract(listScalars(mine), listScalars(reference)) : [];
+      const present = listScalars(valueAt(whole, [1]));
+      return extra.length > 0 ? extra.filter((value) => present.includes(value)) : whole;
+    }
+    default:
+      return whole;
   }
 }
 
@@ -98,7 +136,7 @@ export function findLastChange({ steps, state }: Work, read: (state: ClusterStat
 }
 
 export function findWriter(work: Work, difference: Difference): WorkStep | undefined {
-  const step = findLastChange(work, (state) => readPlace(state, difference));
+  const step = findLastChange(work, (state) => readQuotedPart(state, difference));
   return step && mayHaveWritten(step, difference, work.state) ? step : undefined;
 }
 
@@ -209,4 +247,14 @@ export function isSavedOutput(work: Work, edit: Difference): boolean {
       isSavedOutput(earlier, { ...edit, ...file }) ||
       (writer.kind === 'command' && !isSameSubject(file, edit) && !findWriter(earlier, { ...edit, ...file })),
   );
+}
+
+/** Returns the changes of each command, the latest first. Scratch objects rarely do harm, so new objects come last. */
+export function groupByWriter(work: Work, changes: readonly Difference[]): Difference[][] {
+  const groups = [...Map.groupBy(changes, (each) => findWriter(work, each) ?? each.subject)];
+  const rankOf = ([step, edits]: (typeof groups)[number]): number =>
+    edits.every((edit) => edit.type === 'object' && edit.mine) || typeof step === 'string'
+      ? -1
+      : work.steps.indexOf(step);
+  return groups.sort((a, b) => rankOf(b) - rankOf(a)).map(([, edits]) => edits);
 }

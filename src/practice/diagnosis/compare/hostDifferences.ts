@@ -1,5 +1,6 @@
 // Compares the files, packages, kernel settings and units of a host in two states.
 import { deepEqual, withoutField } from '#lib/json.ts';
+import { emptyFilter, type FilterRule } from '#linux/host/filterRules.ts';
 import { fileAt, type HostState } from '#linux/host/index.ts';
 import { findHost, hadFile, isAnswerFile, isEditable, isKubeconfig, parseDocument } from '../files.ts';
 import type { DiagnosedTask } from '../types.ts';
@@ -72,6 +73,13 @@ function compareUnits(start: HostState | undefined, mine: HostState, reference: 
   });
 }
 
+/** A firewall without rules may not be stored, and traffic changes its counters. */
+export function readKernelSettings({ kernel }: HostState): object {
+  const { first, last, chains, policies } = kernel?.filter ?? emptyFilter();
+  const omitCounters = (rules: readonly FilterRule[]) => rules.map((rule) => withoutField(rule, 'counter'));
+  return { ...kernel, filter: { first: omitCounters(first), last: omitCounters(last), chains, policies } };
+}
+
 export function compareHosts(task: DiagnosedTask, mine: HostState, reference: HostState): Difference[] {
   const host = mine.name;
   const bootstrap = compareBootstrap(task, mine, reference);
@@ -80,7 +88,7 @@ export function compareHosts(task: DiagnosedTask, mine: HostState, reference: Ho
     const [own, other] = [mine, reference].map(({ packages }) => packages?.[subject]);
     return deepEqual(own, other) ? [] : [{ type: 'package', host, subject, mine: own, reference: other }];
   });
-  const kernel = compareValues(mine.kernel ?? {}, reference.kernel ?? {}).map(
+  const kernel = compareValues(readKernelSettings(mine), readKernelSettings(reference)).map(
     (field): Difference => ({
       ...field,
       type: 'kernel',

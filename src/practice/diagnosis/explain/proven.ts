@@ -141,7 +141,7 @@ function describeEdit(view: GradedState, [first, ...others]: readonly TracedEdit
   }
   const verdict = isRecreation
     ? describeRecreation(view, necessary)
-    : describeVerdict(judgeEdit(view, necessary, edit, origin.kind === 'wrote'));
+    : describeVerdict(judgeEdit(view, necessary, edit, origin.kind === 'wrote', origin.step?.loadBefore()));
   return [verdict, ...describeOrigin(view, origin, edit)];
 }
 
@@ -365,6 +365,7 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
     slip,
     unstated,
     commands: repair.commands,
+    edit: first?.necessary.edit,
     step: origin.kind === 'wrote' && origin.isIndirect ? undefined : origin.step,
     subjects: traced.map(({ edit }) => edit.subject),
     isPermanent: repair.proof.edits.some((edit) => needsLostData(context.task, verifier.state, edit)),
@@ -403,10 +404,13 @@ export function explainRepair(verifier: Verifier, context: BlameContext, repair:
     ? findLesson(edit, origin)
     : findStaticPodLesson(edit, context.comparison.differences);
   const others = isWrong ? listOtherMistakes(verifier, repair, traced) : [];
+  // What a tool such as kubeadm will write is no place to look at before the user has run it.
+  const hasPlace =
+    mayName(verifier, edit) && (isWrong || repair.commands.length === 0 || !isWrittenByTool(context, edit));
   const isEvident = origin.kind === 'wrote' || origin.kind === 'misplaced';
   return {
     ...statement,
-    ...(mayName(verifier, edit) && { where: namePlace(verifier, edit, sectionOf(edit), true) }),
+    ...(hasPlace && { where: namePlace(verifier, edit, sectionOf(edit), true) }),
     what: [
       ...(linked.kind === 'untouched' && !isHidden ? [next] : []),
       ...(describeMergedRule(verifier, first.necessary, repair.proof.edits, origin) ??

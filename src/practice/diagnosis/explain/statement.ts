@@ -11,7 +11,15 @@ export interface Statement
     Partial<
       Pick<
         Diagnosis,
-        'isHidden' | 'isTraced' | 'lacksOnlyAnswers' | 'subjects' | 'others' | 'unexplained' | 'concept' | 'evidence'
+        | 'isHidden'
+        | 'isGuess'
+        | 'isTraced'
+        | 'lacksOnlyAnswers'
+        | 'subjects'
+        | 'others'
+        | 'unexplained'
+        | 'concept'
+        | 'evidence'
       >
     > {
   /** The first command that `what` names. */
@@ -25,6 +33,8 @@ export interface Statement
   lesson?: Phrase | undefined;
   /** The commands of the solution that the repair runs. */
   commands?: readonly ScriptStep[];
+  /** The edit of the repair that `what` describes. */
+  edit?: Difference | undefined;
   gain?: Diagnosis['gain'];
   /** The correction of the `slip`, unless that is a move. `gain` is what a trial of its own has proved. */
   correction?: { edits?: readonly Difference[]; lines?: readonly string[]; gain?: number | undefined } | undefined;

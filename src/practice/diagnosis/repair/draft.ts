@@ -34,7 +34,7 @@ import { type Draft, waitFor } from '../typing.ts';
 import { waits } from '../verifier.ts';
 import { createWhyContext } from '../why/context.ts';
 import { omitDefaults } from './defaults.ts';
-import { changeHost, openEditor, quotePath, runOnHost } from './hostSteps.ts';
+import { changeHost, openEditor, quotePath, replacePackage, runOnHost } from './hostSteps.ts';
 import { editObject, recreateObject, replaceObject, restartPods, sendManifest } from './objectSteps.ts';
 import { editManifest, findOwnManifest } from './ownManifest.ts';
 import { draftCommands, draftManifestEdits } from './solutionSteps.ts';
@@ -213,6 +213,8 @@ export class RepairDraft {
 
     const own = first.host ? changeHost(work.state, first, edits) : this.changeObject(first, edits.filter(isPart));
     if (own.length > 0) return own;
+    // The solution's commands cannot replace a package that is newer or on hold.
+    if (first.type === 'package' && first.mine && this.style === 'literal') return replacePackage(work.state, first);
 
     // The solution's commands would write its values instead of the user's.
     if (first.type === 'object' && first.reference && first.adaptedFrom)

@@ -11,9 +11,10 @@ import {
   type PartDifference,
   type Place,
 } from '../compare/difference.ts';
-import { subtract } from '../compare/values.ts';
-import { baseNameOf, shortenPath } from '../files.ts';
+import { listScalars, subtract } from '../compare/values.ts';
+import { baseNameOf, isEnablement, shortenPath } from '../files.ts';
 import { phrase } from '../phrases.ts';
+import { formatFilterRule } from '../text/states.ts';
 import { editText, listStaticReaders } from '../trial.ts';
 import type { DraftStep } from '../typing.ts';
 import { isSameChange } from '../verifier.ts';
@@ -71,12 +72,39 @@ function listFileCommands(state: ClusterState, edit: FileDifference): string[] {
   const path = quotePath(state, edit);
   if (!reference && mine?.link === '/dev/null' && edit.subject.includes('/systemd/'))
     return [`systemctl unmask ${quoteWord(baseNameOf(edit.subject))}`];
+  if (!mine && isEnablement(edit)) return [`systemctl enable ${quoteWord(baseNameOf(edit.subject))}`];
   if (!reference) return [mine?.link || mine?.size ? `rm ${path}` : `mv ${path} /tmp/`];
   if (mine?.text !== reference.text) return [];
   return [
     ...(mine.owner === reference.owner ? [] : [`chown ${reference.owner} ${path}`]),
     ...(mine.mode === reference.mode ? [] : [`chmod ${reference.mode.toString(8)} ${path}`]),
   ];
+}
+
+export function replacePackage(state: ClusterState, edit: Difference & { type: 'package' }): DraftStep[] {
+  const { subject, mine, reference } = edit;
+  const flags = '-y --allow-downgrades --allow-change-held-packages';
+  const install = ['apt-get update', `apt-get install ${flags} ${subject}=${reference?.version}`];
+  const lines = reference
+    ? [
+        ...(mine?.version === reference.version ? [] : install),
+        `apt-mark ${reference.held ? 'hold' : 'unhold'} ${subject}`,
+      ]
+    : [`apt-get remove -y ${subject}`];
+  return lines.map((line) => runOnHost(state, edit, line));
+}
+
+function listKernelCommands({ path, subject, mine, reference }: Difference & { type: 'kernel' }): string[] {
+  if (path[0] === 'parameters') return reference ? [`sysctl -w ${subject}=${reference}`] : [];
+  if (subject === 'swaps')
+    return subtract(listScalars(mine), listScalars(reference)).map((area) => `swapoff ${quoteWord(area)}`);
+
+  const restoring = path[1] === 'first' ? '-I' : '-A';
+  const rule =
+    mine === undefined
+      ? formatFilterRule(reference, restoring)
+      : reference === undefined && formatFilterRule(mine, '-D');
+  return rule ? [`iptables ${rule}`] : [];
 }
 
 /** `edits` have the same type and subject as `first`. Returns no steps if only the solution knows a command. */
@@ -96,9 +124,7 @@ export function changeHost(state: ClusterState, first: Difference, edits: readon
     case 'unit':
       return first.reference ? restart : run(`systemctl stop ${first.subject}`);
     case 'kernel':
-      return first.path[0] === 'parameters' && first.reference
-        ? run(`sysctl -w ${first.subject}=${first.reference}`)
-        : [];
+      return run(...edits.flatMap((edit) => (edit.type === 'kernel' ? listKernelCommands(edit) : [])));
     default:
       return [];
   }

@@ -3,7 +3,7 @@ import { WorkBudget } from '#lib/sim/index.ts';
 import type { Difference } from '../compare/difference.ts';
 import { isOwnedByHelm, listKubectlEdits, risksData } from '../damage.ts';
 import { phrase } from '../phrases.ts';
-import type { ScriptStep } from '../scripts.ts';
+import type { ScriptRun, ScriptStep } from '../scripts.ts';
 import { addReaders } from '../search/restarts.ts';
 import { applyEdits } from '../trial.ts';
 import type { RepairStep, Work } from '../types.ts';
@@ -19,7 +19,7 @@ const maxPartialRepairs = 3;
 export function listRepairSteps(repair: TypedRepair | TypedUndoing | ProvenRetry | undefined): RepairStep[] {
   if (!repair || 'step' in repair) return repair ? [repair.step] : [];
   if ('undoing' in repair)
-    return [...repair.undoing, ...(repair.isRestart ? [] : [{ text: phrase('repair.onlyUndoes') }])];
+    return [...repair.undoing, ...(repair.isRepair ? [] : [{ text: phrase('repair.onlyUndoes') }])];
 
   const { steps, remaining } = repair;
   return [...steps, ...(remaining > 0 ? [{ text: phrase('repair.remaining', { count: remaining }) }] : [])];
@@ -73,16 +73,23 @@ export function typeRepair(
   });
 }
 
-/** Nothing is graded, so it returns undefined for changes whose undoing could destroy data. */
-export function typeUndoing(verifier: Verifier, work: Work, changes: readonly Difference[]): TypedUndoing | undefined {
+/** Gives places the values of an incident's solution. Nothing is graded, so it returns undefined for changes whose undoing could destroy data. */
+export function typeUndoing(
+  verifier: Verifier,
+  work: Work,
+  changes: readonly Difference[],
+  solution: ScriptRun,
+  { isRepair = false } = {},
+): TypedUndoing | undefined {
   if (changes.length === 0 || changes.some(risksData)) return undefined;
 
   const { task, state } = verifier;
   const edits = addReaders(state, changes);
-  const context = { task, work, script: undefined, recreated: applyEdits(state, changes).recreated };
+  const recreated = changes.some(({ host }) => !host) ? applyEdits(state, changes).recreated : [];
+  const context = { task, work, script: isRepair ? solution : undefined, recreated };
   for (const style of draftStyles) {
-    const typed = verifier.proveUndoing(new RepairDraft(context, style).build(edits, []), changes);
-    if (typed) return typed;
+    const typed = verifier.proveUndoing(new RepairDraft(context, style).build(edits, []), changes, solution.state);
+    if (typed) return { ...typed, isRepair };
   }
   return undefined;
 }

@@ -1,4 +1,4 @@
-// Decides whether a task can still be solved from a state, and offers an earlier state if it cannot.
+// Decides whether a task can still be solved from a state, and offers an earlier state after a mistake that cannot be undone.
 import { WorkBudget } from '#lib/sim/index.ts';
 import { Attempts } from '../blame/attempts.ts';
 import { isRestart } from '../compare/difference.ts';

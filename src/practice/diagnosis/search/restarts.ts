@@ -24,7 +24,7 @@ const rescale = (subject: string): Restart => ({ type: 'restart', method: 'resca
 const hasPods = (id: string): boolean => /^(Pod|Deployment|StatefulSet|DaemonSet|Job)\//.test(id);
 
 /** Returns the UIDs of the Pods of each workload, and of each Pod without an owner. */
-function listPodsByOwner(state: ClusterState): Map<string, string> {
+export function listPodsByOwner(state: ClusterState): Map<string, string> {
   const pods = listStoredObjects(state, 'Pod');
   const groups = Map.groupBy(pods, ({ metadata: { name, namespace, ownerReferences } }) => {
     const owner = ownerReferences?.[0];

@@ -247,7 +247,7 @@ function describeRelease(view: GradedState, difference: ReleaseDifference, subje
 }
 
 /** systemd does not notice a drop-in in a directory that it has not read yet. */
-const needsReload = (host: HostState, unit: string): boolean =>
+export const needsReload = (host: HostState, unit: string): boolean =>
   hasChangedOnDisk(host, unit) ||
   !deepEqual(readUnitDefinition(host, unit), readUnitDefinition(host, unit, host.dropInFolders));
 
@@ -261,13 +261,21 @@ function describeRestart({ state }: GradedState, { method, host, subject: id }: 
   return phrase(isRecreated ? 'state.staleObject' : 'state.stalePods', { subject });
 }
 
-const ruleFlags = { chain: '-A', source: '-s', destination: '-d', protocol: '-p', port: '--dport', target: '-j' };
+const ruleFlags = { source: '-s', destination: '-d', protocol: '-p', port: '--dport', target: '-j' };
+
+/** Returns the arguments of iptables, or undefined unless the value is one rule. */
+export function formatFilterRule(rule: unknown, action: '-A' | '-I' | '-D'): string | undefined {
+  if (!isObject(rule) || !rule.chain) return undefined;
+  const words = Object.entries(ruleFlags).flatMap(([key, flag]) => (rule[key] ? [flag, rule[key]] : []));
+  return [action, rule.chain, ...words].join(' ');
+}
 
 /** `mine` is one rule only if the others are the same. */
 function describeFirewall(mine: unknown, host: string): Phrase {
-  if (!isObject(mine) || !mine.chain) return phrase('state.otherRules', { host });
-  const words = Object.entries(ruleFlags).flatMap(([key, flag]) => (mine[key] ? [flag, mine[key]] : []));
-  return phrase('state.rule', { host, rule: asCode(words.join(' '), maxValueLength) }, 'value');
+  const rule = formatFilterRule(mine, '-A');
+  return rule
+    ? phrase('state.rule', { host, rule: asCode(rule, maxValueLength) }, 'value')
+    : phrase('state.otherRules', { host });
 }
 
 /** An entry that only lists a patch file is correct. The mistake is in that file. */

@@ -4,7 +4,7 @@ import type { CheckResult, DocsPage, Lab } from '../../labs/index.ts';
 import { type DocsPassage, findPassage, findPassageWith } from '../../labs/pages/passages.ts';
 import { hasError } from '../blame/attempts.ts';
 import { listScriptWriters } from '../blame/writers.ts';
-import { type Difference, isSameSection, pathOf } from '../compare/difference.ts';
+import { type Difference, isMissing, isSameSection, isSameSubject, pathOf } from '../compare/difference.ts';
 import { listUserChanges } from '../compare/index.ts';
 import { subtract } from '../compare/values.ts';
 import type { UnstatedAnswer } from '../explain/gaps.ts';
@@ -135,10 +135,10 @@ function selectRule(
 function describeGap(
   lab: Lab,
   check: CheckResult,
-  { values }: UnstatedAnswer,
+  { edit, values }: UnstatedAnswer,
   terms: readonly string[],
   finished: readonly string[],
-  lesson: Phrase | undefined,
+  { lesson, step }: Statement,
 ): Omit<KnowledgeGap, 'passage'> {
   const hasNoAnswer = (text: string): boolean => !values.some((value) => hasValue(text, value));
   const reasons = check.why ? [check.why] : [];
@@ -160,25 +160,30 @@ function describeGap(
     terms.length > 0
       ? [...new Set([...ofConstraint, ...selectRule(texts, terms, hasNoAnswer)])]
       : [...reasons.filter(hasNoAnswer), ...hints.filter(hasNoAnswer).slice(0, 1)];
-  // Beside a rule for the field, other texts are about what the user has got right. They can also lead to a hidden fault.
-  const isSelective = terms.length > 0 && (rule.length > 0 || hidesFault(lab));
+  // Once the user has written the field, or has a rule for it, other texts are about what they have got right. Those can
+  // also lead to a hidden fault.
+  const isWritten = step !== undefined && edit !== undefined && !isMissing(edit);
+  const isSelective = terms.length > 0 && (isWritten || rule.length > 0 || hidesFault(lab));
   const isRelevant = (text: string): boolean =>
     !isSelective || !hasNoAnswer(text) || terms.some((term) => namesTerm(text, term));
 
   return { rule, details: subtract(texts, rule).filter(isRelevant) };
 }
 
-/** Returns the task's hints that are about a given field which the user has repaired, and about no field that remains. */
+/** Returns the task's hints that are about a given field or file which the user has repaired, and about none that remains. */
 function listFinishedHints({ task, state, comparison }: TeachingContext): string[] {
   if (!comparison) return [];
 
   const { differences } = comparison;
-  const open = differences.flatMap(listNames);
-  // A change of the user's undoes itself, so its `reference` is the value at the start.
-  const repaired = listUserChanges(task, state)
-    .filter((change) => change.type === 'field' && change.reference !== undefined)
-    .filter((change) => !differences.some((each) => isSameSection(each, change)))
-    .flatMap((change) => listNames(change).slice(0, 1));
+  const open = differences.flatMap((each) => [...listNames(each), ...(each.host ? [each.subject] : [])]);
+  const repaired = listUserChanges(task, state).flatMap((change) => {
+    if (change.type === 'lines' && change.host)
+      return differences.some((each) => isSameSubject(each, change)) ? [] : [change.subject];
+
+    // A change of the user's undoes itself, so its `reference` is the value at the start.
+    const isGiven = change.type === 'field' && change.reference !== undefined;
+    return isGiven && !differences.some((each) => isSameSection(each, change)) ? listNames(change).slice(0, 1) : [];
+  });
 
   const isAbout = (text: string, terms: readonly string[]): boolean => terms.some((term) => namesTerm(text, term));
   return task.lab.hints.filter(
@@ -200,7 +205,7 @@ export function teach(context: TeachingContext, statement: Statement): Pick<Diag
   return {
     ...ofHints,
     gap: {
-      ...describeGap(task.lab, check, unstated, fields, finished, statement.lesson),
+      ...describeGap(task.lab, check, unstated, fields, finished, statement),
       passage,
       check: check.id,
       ...(mayBeOmission && { mayBeOmission }),

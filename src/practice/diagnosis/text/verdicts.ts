@@ -1,5 +1,6 @@
 // The sentences that call something wrong. Each one takes the verifier's proof that its edit is necessary.
 
+import type { ClusterState } from '#cluster/index.ts';
 import { isTypo } from '#lib/formats/editDistance.ts';
 import { printable } from '#lib/formats/printable.ts';
 import type { Origin } from '../blame/index.ts';
@@ -7,7 +8,7 @@ import { type Difference, isMissing, isModule, isPart, keyOf, pathOf } from '../
 import { readDocument } from '../compare/index.ts';
 import { parseObjectId } from '../compare/objects.ts';
 import { compareValues, subtract, valueAt } from '../compare/values.ts';
-import { isAnswerFile } from '../files.ts';
+import { findFile, isAnswerFile } from '../files.ts';
 import { type GradedState, isRequired } from '../inputs.ts';
 import { asCode, phrase } from '../phrases.ts';
 import type { Phrase, WorkStep } from '../types.ts';
@@ -46,14 +47,16 @@ export function findStatedValue(view: GradedState, edit: Difference): string | u
   return typeof value === 'number' && !isMode ? spelling : asCode(spelling);
 }
 
-/** Returns the user's word, if the edit only corrects its letters. */
-function findTypo(edit: Difference): string | undefined {
+/** Returns the user's word, if the edit only corrects its letters. One that was there `before` is not theirs. */
+function findTypo(edit: Difference, before: ClusterState): string | undefined {
   if (!isPart(edit)) return undefined;
   const own = splitWords(edit.mine);
   const wanted = splitWords(edit.reference);
   const [word = '', ...others] = subtract(own, wanted);
   const isOneWord = others.length === 0 && !/\d/.test(word) && subtract(wanted, own).length <= 1;
-  return isOneWord && wanted.some((other) => isTypo(word, other)) ? word : undefined;
+  const earlier = edit.path.length > 0 ? valueAt(readDocument(before, edit), edit.path) : findFile(before, edit)?.text;
+  const isNew = !splitWords(earlier).includes(word);
+  return isOneWord && isNew && wanted.some((other) => isTypo(word, other)) ? word : undefined;
 }
 
 /** A release is tested as a whole, so with several changes, the one that is described may not be what its check fails on. */
@@ -77,11 +80,17 @@ type Verdict = { state: Phrase } & (
   | { kind: 'remove' | 'change' | 'none' }
 );
 
-/** `shown` is the edit, or the part of it that matters. */
-export function judgeEdit(view: GradedState, { check }: Necessary, shown: Difference, isOwn: boolean): Verdict {
+/** `shown` is the edit, or the part of it that matters. `before` is the state before the command that is named for it. */
+export function judgeEdit(
+  view: GradedState,
+  { check }: Necessary,
+  shown: Difference,
+  isOwn: boolean,
+  before = view.task.start,
+): Verdict {
   const state = describeState(view, shown);
   const value = findStatedValue({ task: view.task, state: view.state, results: [check] }, shown);
-  const typo = isOwn && findTypo(shown);
+  const typo = isOwn && findTypo(shown, before);
   if (value && state.role !== 'change') return { kind: 'stated', state, value };
   if (typo) return { kind: 'typo', state, word: asCode(typo) };
   if (hasUntestedChanges(view, shown)) return { kind: 'none', state };
@@ -132,6 +141,9 @@ export function describePartialRepair(
 /** For an edit that only undoes the user's change. */
 export const describeUndoing = (view: GradedState, necessary: Necessary): Phrase[] =>
   failsNow(view, necessary) ? [phrase('verdict.undo', { title: printable(necessary.check.title) })] : [];
+
+/** For changes that have been tested on the solved cluster. */
+export const describeHarm = ({ check }: Necessary): Phrase => phrase('verdict.harm', { title: printable(check.title) });
 
 /** Returns undefined unless `actual` is the needed object in another namespace. A trial or a check must have shown the need. */
 export function describeWrongNamespace(edit: Difference, actual: Difference): Phrase | undefined {

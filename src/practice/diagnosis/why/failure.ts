@@ -6,9 +6,12 @@ import { deepEqual } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { isSymptomAspect } from '../../labs/incidents/health/examination.ts';
 import { type CheckResult, isCrossed, type Lab, type PlannedFault } from '../../labs/index.ts';
+import { pauseClientLoops } from '../../runner/clientLoops.ts';
 import { namespaceFlag, sentence, step } from '../../why/steps.ts';
 import type { Cause, Chain, Sentence } from '../../why/types.ts';
-import { findOpenFault, repairFault } from '../incidentHints.ts';
+import { isTarget } from '../blame/writers.ts';
+import { isSameSubject, type Place } from '../compare/difference.ts';
+import { findOpenFault, repairFault } from '../incident/evidence.ts';
 import { hasValue } from '../words.ts';
 import { mayHaveCause } from './awaited.ts';
 import { createCheckContext, explainCheck } from './checks.ts';
@@ -57,33 +60,34 @@ function omitTestObjects(chain: Chain, names: readonly string[]): Chain {
 export interface FailureChain extends Chain {
   /** In an incident, the open fault, whose symptom the chain follows. Its cause can be another fault. */
   fault?: PlannedFault | undefined;
-  /** No command shows a symptom, so the chain starts at whatever is unhealthy, which may break no check. */
-  isFromSurvey?: boolean;
 }
 
 interface ChainOptions {
   /** Also follows a symptom that needs test Pods. A report shows such a chain once, whereas hints must be repeatable. */
   isForReport?: boolean;
+  /** The fault to follow. By default, it is the first one whose evidence is visible. */
+  fault?: PlannedFault | undefined;
 }
 
 function explainFailure(
   state: ClusterState,
   lab: Lab,
   results: readonly CheckResult[],
-  { isForReport }: ChainOptions,
+  options: ChainOptions,
 ): FailureChain | undefined {
   if (lab.incident) {
     // Once the symptoms are gone, whatever is unhealthy is unrelated to the checks that fail.
     const failed = results.filter(({ passed }) => !passed);
     if (failed.length > 0 && !failed.some(({ id }) => isSymptomAspect(id))) return undefined;
 
-    const fault = findOpenFault(new Cluster(state, false), lab.incident, workHostOf(state).name);
+    const { isForReport, fault = findOpenFault(new Cluster(state, false), lab.incident, workHostOf(state).name) } =
+      options;
     // Such a chain would name test objects that exist only in a copy, and follow whichever path the test took.
     const testPods = fault?.symptom ? listTestPods(state, fault.symptom) : [];
     if (!isForReport && testPods.length > 0) return undefined;
 
     const followed = followSymptom(state, fault?.symptom);
-    const chain = { ...omitTestObjects(followed, testPods), isFromSurvey: followed.command === undefined };
+    const chain = omitTestObjects(followed, testPods);
     // A hint does not tell the user to wait, so its evidence must be visible now.
     if (chain.cause) return { ...chain, fault, steps: verifySteps(state, chain.steps) };
     return fault || results.length === 0 ? undefined : explainTrialRestart(state, lab);
@@ -102,13 +106,22 @@ export function findFailureChain(
   results: readonly CheckResult[],
   options: ChainOptions = {},
 ): FailureChain | undefined {
-  const chain = runCancelable(() => explainFailure(state, lab, results, options));
+  const chain = runCancelable(() =>
+    explainFailure(lab.incident ? pauseClientLoops(state) : state, lab, results, options),
+  );
   if (!chain?.cause) return undefined;
   const base = workHostOf(state).name;
   return { ...chain, steps: chain.steps.map((link) => ({ ...link, host: link.host === 'base' ? base : link.host })) };
 }
 
-export interface RepairTrial {
+export const isPlaceOf = ({ where }: Cause, place: Place): boolean =>
+  where.some((each) =>
+    'kind' in each
+      ? isTarget(each, place)
+      : 'host' in each && isSameSubject({ host: each.host, subject: each.path }, place),
+  );
+
+interface RepairTrial {
   /** The repair removes the chain's cause. */
   isReached: boolean;
   /** The cause that remains, if the repair waits in vain. */
@@ -118,8 +131,13 @@ export interface RepairTrial {
 /** Several faults can have the same symptom, so only a fault's repair shows whether a chain has reached it. */
 export const tryRepair = (state: ClusterState, { cause }: Pick<Chain, 'cause'>, fault: PlannedFault): RepairTrial =>
   runCancelable(() => {
-    const copy = copyCluster(state).state;
+    const copy = copyCluster(pauseClientLoops(state)).state;
     const hasEnded = repairFault(copy, fault);
     const remaining = followSymptom(copy, fault.symptom).cause;
-    return { isReached: !deepEqual(remaining?.where, cause?.where), obstacle: hasEnded ? undefined : remaining };
+    // A Pod can keep an earlier fault, and any repair that replaces it removes that cause.
+    const isInPod = cause?.where.every((place) => 'kind' in place && place.kind === 'Pod');
+    return {
+      isReached: !isInPod && !deepEqual(remaining?.where, cause?.where),
+      obstacle: hasEnded ? undefined : remaining,
+    };
   });

@@ -11,7 +11,7 @@ import { formatIncidentId, parseIncidentId } from './id.ts';
 import { guideOf } from './layers.ts';
 import { helpOfObservation } from './observations.ts';
 import { composeIncidentSolution, orderRepairs } from './solution.ts';
-import { extraMinutesOf, failingCommandOf, type SymptomName, symptomNames, symptoms } from './symptoms.ts';
+import { extraMinutesOf, failingCommandOf, firstLookOf, type SymptomName, symptomNames, symptoms } from './symptoms.ts';
 import { formatExamTicket, formatOpenTicket } from './ticket.ts';
 import type { Fault, IncidentCatalog, IncidentOptions, PlannedFault } from './types.ts';
 
@@ -34,16 +34,21 @@ const codeBlock = (commands: string): string => `\`\`\`bash\n${commands.trim()}\
 const helpOfFault = ({ observed, symptom }: Fault, { level }: IncidentOptions): SymptomHelp =>
   (level === 1 ? helpOfObservation(observed.as) : undefined) ?? symptoms[symptom].help;
 
+/** Returns the command for the second hint, which must not repeat that of the first. */
+function formatLayerCommand(fault: Fault): string {
+  const { overview } = guideOf(fault);
+  const { evidence, symptom } = fault;
+  if (evidence.isError) return `This command prints the error:\n\n${codeBlock(evidence.run)}`;
+
+  return overview === firstLookOf(symptom)
+    ? `This command shows where it fails:\n\n${codeBlock(evidence.run)}`
+    : `Continue with:\n\n${codeBlock(overview)}`;
+}
+
 function planFault(fault: Fault, options: IncidentOptions): PlannedFault {
   const { id, title, inject, evidence, repair, also, wrong, temporary, explanation, passage } = fault;
   const symptom = failingCommandOf(fault.symptom);
-  const { advice, overview } = guideOf(fault);
-  const [purpose, command] = evidence.isError ? ['prints the error', evidence.run] : ['shows the symptom', symptom];
-  const hints = [
-    `${advice} Start with:\n\n${codeBlock(overview)}`,
-    ...(command === overview ? [] : [`This command ${purpose}:\n\n${codeBlock(command)}`]),
-    `${title}. ${explanation.trim()}`,
-  ];
+  const hints = [guideOf(fault).advice, formatLayerCommand(fault), `${title}. ${explanation.trim()}`];
   return {
     id,
     inject,
@@ -53,6 +58,7 @@ function planFault(fault: Fault, options: IncidentOptions): PlannedFault {
     wrong,
     temporary,
     hints,
+    firstLook: { symptom: fault.symptom, command: firstLookOf(fault.symptom) },
     passage,
     symptom,
     symptomPassage: helpOfFault(fault, options).passage,

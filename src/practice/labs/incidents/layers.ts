@@ -1,9 +1,9 @@
 // The layers in which faults occur, and how to inspect each one.
 
 interface LayerGuide {
-  /** The first hint: where to look and why. */
+  /** The second hint: where to look and why. */
   advice: string;
-  /** A command that gives an overview of the layer. */
+  /** A command that gives an overview of the layer. It shows more than that of any symptom. */
   overview: string;
 }
 
@@ -22,7 +22,7 @@ const faultLayers = {
   node: {
     advice:
       'Look at the nodes. Read their conditions, then check the kubelet and its journal, the disk, the kernel settings and the firewall on each host.',
-    overview: 'kubectl get nodes -o wide',
+    overview: 'kubectl describe node __NODE__',
   },
   runtime: {
     advice:
@@ -62,7 +62,7 @@ const faultLayers = {
   workloads: {
     advice:
       'Look at the workloads of the application. For a Pod that is not healthy, read its Events first, and then the logs of its current and previous containers.',
-    overview: 'kubectl get deployments,jobs,pods -n __NS__',
+    overview: 'kubectl get events -n __NS__ --field-selector type=Warning',
   },
 } as const satisfies Record<string, LayerGuide>;
 
@@ -73,7 +73,7 @@ const apiGuides: Readonly<Record<string, LayerGuide>> = {
   metrics: {
     advice:
       'Look at the metrics API. An APIService forwards its requests to a Service, and that to the Pods of metrics-server.',
-    overview: 'kubectl get apiservice v1beta1.metrics.k8s.io',
+    overview: 'kubectl get pods,services,endpointslices -n kube-system -l k8s-app=metrics-server',
   },
   logs: {
     advice:
@@ -82,8 +82,16 @@ const apiGuides: Readonly<Record<string, LayerGuide>> = {
   },
 };
 
-export const guideOf = ({ layer, symptom }: { layer: FaultLayer; symptom: string }): LayerGuide =>
-  (layer === 'control-plane' ? apiGuides[symptom] : undefined) ?? faultLayers[layer];
+/** A CronJob can fail without any Pod or Event. */
+const jobGuide: LayerGuide = {
+  advice: 'Look at the CronJob itself: its schedule, its limits, and the template from which it creates each Job.',
+  overview: 'kubectl describe cronjob __JOB__ -n __NS__',
+};
+
+export function guideOf({ layer, symptom }: { layer: FaultLayer; symptom: string }): LayerGuide {
+  if (layer === 'workloads' && symptom === 'job') return jobGuide;
+  return (layer === 'control-plane' ? apiGuides[symptom] : undefined) ?? faultLayers[layer];
+}
 
 export const faultLayerNames = Object.keys(faultLayers) as FaultLayer[];
 

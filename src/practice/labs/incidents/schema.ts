@@ -76,8 +76,11 @@ export const faultSchema = objectSchema(
     evidence: expectedOutputField('Matches while the fault is present, and no longer after a repair', {
       isError: {
         type: 'boolean',
-        description: 'The command prints an error, and not the faulty setting, so the first hint may show it',
+        description: 'The command prints an error, and not the faulty setting, so the second hint may show it',
       },
+      unless: expectedOutputField(
+        'Matches once the other side of the mismatch has been changed, which leaves the evidence',
+      ),
     }),
     investigation: stringField('The read-only steps from the symptom to the cause, with the comments of a solution'),
     repair: stringField('One repair, as titled steps of a script for the base host'),

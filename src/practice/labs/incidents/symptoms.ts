@@ -10,6 +10,8 @@ interface Symptom {
   aspect: HealthAspect;
   /** Commands that show the symptom. They leave the objects that they create, which `why` needs. */
   confirm: string;
+  /** The command of the first hint, if it is not `confirm`. Its method is in `locales/LANGUAGE/why/hints.yaml`. */
+  firstLook?: string;
   /** It must suit every fault with this symptom. */
   help: SymptomHelp;
   /** What it adds to the target time, because the diagnosis or the repair is usually on a host. */
@@ -35,6 +37,7 @@ export const symptoms = {
     aspect: 'nodes',
     help: { passage: 'control-plane#if-kubectl-cannot-connect', tutorial: 'repair' },
     confirm: 'kubectl get nodes',
+    firstLook: 'ssh controlplane sudo crictl ps -a',
     extraMinutes: 4,
   },
   outage: {
@@ -47,6 +50,7 @@ export const symptoms = {
     aspect: 'application',
     help: { passage: 'service-faults#overview', tutorial: 'troubleshooting' },
     confirm: 'timeout 10 __REQUEST__',
+    firstLook: '__REQUEST__ -m 5\nkubectl get pods,services,endpointslices -n __NS__',
   },
   node: {
     title: 'A node is unhealthy',
@@ -93,6 +97,7 @@ export const symptoms = {
     aspect: 'rollouts',
     help: { passage: 'pods#overview', tutorial: 'troubleshooting' },
     confirm: 'kubectl get deployments,pods -n __NS__',
+    firstLook: 'kubectl get replicasets,pods -n __NS__',
   },
   job: {
     title: 'A scheduled Job does not complete',
@@ -104,6 +109,7 @@ export const symptoms = {
     aspect: 'jobs',
     help: { passage: 'jobs#if-a-job-does-not-complete', tutorial: 'workloads' },
     confirm: 'kubectl get cronjobs,jobs -n __NS__',
+    firstLook: 'kubectl get cronjobs,jobs,pods -n __NS__',
   },
   volumes: {
     title: 'New Pods with volumes do not start',
@@ -138,6 +144,7 @@ export const symptoms = {
     aspect: 'operations',
     help: { passage: 'usage#if-metrics-are-missing' },
     confirm: 'kubectl top nodes',
+    firstLook: 'kubectl describe apiservice v1beta1.metrics.k8s.io',
   },
   drain: {
     title: 'A node cannot be drained',
@@ -160,3 +167,6 @@ export const extraMinutesOf = (name: SymptomName): number => (symptoms[name] as 
 
 /** The commands from which `why` starts if they fail. */
 export const failingCommandOf = (name: SymptomName): string => symptoms[name].confirm;
+
+export const firstLookOf = (name: SymptomName): string =>
+  (symptoms[name] as Symptom).firstLook ?? symptoms[name].confirm;

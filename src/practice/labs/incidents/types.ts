@@ -17,8 +17,10 @@ export interface ExpectedOutput {
 }
 
 interface FaultEvidence extends ExpectedOutput {
-  /** The command prints an error, and not the faulty setting, so the first hint may show it. */
+  /** The command prints an error, and not the faulty setting, so the second hint may show it. */
   isError?: boolean;
+  /** Matches once the other side of the mismatch has been changed. That is a right repair, but leaves the evidence. */
+  unless?: ExpectedOutput;
 }
 
 /** Selects fields of a workload of the application. */
@@ -149,8 +151,10 @@ export interface IncidentOptions {
 /** A fault whose placeholders have been replaced. */
 export interface PlannedFault
   extends Pick<Fault, 'id' | 'inject' | 'evidence' | 'repair' | 'also' | 'wrong' | 'temporary'> {
-  /** Where to look, the command that prints the error or shows the symptom unless it is the same, and the cause. */
+  /** The advice for its layer, a command for that layer, and the cause. */
   hints: readonly string[];
+  /** For the hint before those. Incidents that an earlier release generated do not have it. */
+  firstLook?: { symptom: SymptomName; command: string };
   /** The commands that show its symptom. Incidents that an earlier release generated do not have them. */
   symptom?: string;
   /** The passage of its cause. Incidents that an earlier release generated do not have it. */

@@ -2,7 +2,7 @@
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { runCancelable } from '#lib/sim/index.ts';
-import { listOpenFaults } from '../../diagnosis/incidentHints.ts';
+import { listOpenFaults } from '../../diagnosis/incident/evidence.ts';
 import type { Lab, PlannedFault } from '../../labs/index.ts';
 import type { TaskRecord } from '../../progress/index.ts';
 import type { SessionStore } from '../sessionStore.ts';

@@ -17,8 +17,8 @@ export interface ChainHints {
   way: Hint | undefined;
   /** The other links, and the cause. */
   cause: Hint;
-  /** Single parts of both, as Markdown. `error` is a command, and is empty if no link prints an error. */
-  brief: { symptom: string; error: string; cause: string; place: string };
+  /** Single parts of both, as Markdown. `error` shows `errorCommand`, and is empty if no link prints an error. */
+  brief: { symptom: string; error: string; errorCommand: string; cause: string; place: string };
 }
 
 /** A shorter pattern, such as that of a number, matches too many lines. */
@@ -58,6 +58,7 @@ export function describeChain(
     brief: {
       symptom: first ? say(first) : '',
       error: error ? show(error, 'command') : '',
+      errorCommand: error?.command ?? '',
       cause: cause ? escapeText(formatFullSentence(cause.text, words)) : '',
       place: cause ? escapeText(words.format('why.hints.place', { where: formatWhere(cause.where, words) })) : '',
     },

@@ -14,6 +14,21 @@ const prependText = (text: string | undefined, hint: Hint): Hint => ({
   text: joinParagraphs([text, hint.text]),
 });
 
+/** The reason of a check, a written hint and the author's sentence for a mistake can be the same text. */
+function omitRepetitions(hints: readonly Hint[]): Hint[] {
+  const said = new Set<string>();
+  const isNew = (paragraph: string): boolean => {
+    // A part of a code block, or the line that introduces one, does not end like a sentence.
+    const isRepeated = paragraph.endsWith('.') && said.has(paragraph);
+    said.add(paragraph);
+    return !isRepeated;
+  };
+  return hints.flatMap((hint) => {
+    const text = hint.text.split('\n\n').filter(isNew).join('\n\n');
+    return text === '' && hint.text !== '' && !hint.repair ? [] : { ...hint, text };
+  });
+}
+
 /** A step is left out if it has nothing new to say. */
 function listSteps(steps: HintSteps, isDifferenceShown: boolean): Hint[] {
   const { key, way, differs, cause, repair = [], rule = '', passage, isSlip } = steps;
@@ -43,7 +58,7 @@ export function orderHints(context: TaskContext, found: HintSteps): HintSeries {
   const followsResult = (opened.testTime ?? opened.retry?.host) !== undefined;
   const steps = followsResult ? continueResult(found) : found;
   const isDifferenceShown = opened.diagnosisShown === steps.key || (followsResult && steps.way.length > 0);
-  const ordered = listSteps(steps, isDifferenceShown);
+  const ordered = omitRepetitions(listSteps(steps, isDifferenceShown));
   const hints = steps.isSlip ? ordered : addReading(context, ordered, steps.fault);
 
   const last = hints.at(-1);

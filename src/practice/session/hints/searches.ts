@@ -2,6 +2,7 @@
 import type { ClusterState } from '#cluster/index.ts';
 import { runCancelable } from '#lib/sim/index.ts';
 import { type FailureChain, findFailureChain } from '../../diagnosis/why/failure.ts';
+import type { PlannedFault } from '../../labs/index.ts';
 import type { Step } from '../../why/types.ts';
 import type { TaskContext } from './types.ts';
 
@@ -22,9 +23,12 @@ export type HintLink = Omit<Step, 'evidence'> & { evidence?: { source: string } 
 
 export type HintChain = Omit<FailureChain, 'steps'> & { steps: readonly HintLink[] };
 
-export const searchChain = (context: TaskContext): HintChain | undefined =>
+/** In an incident, the chain starts at the symptom of `fault`. */
+export const searchChain = (context: TaskContext, fault?: PlannedFault): HintChain | undefined =>
   searchState(context, 'chain', (state) => {
-    const chain = findFailureChain(state, context.lab, context.results);
+    if (context.lab.incident && context.budget.isSpent) return undefined;
+
+    const chain = findFailureChain(state, context.lab, context.results, { fault });
     const toLink = ({ evidence, ...link }: Step): HintLink => ({
       ...link,
       evidence: evidence && { source: evidence.source },

@@ -1,4 +1,4 @@
-// Finds the steps of the solution that repair a hidden fault. A hint has their titles, and never their commands.
+// Finds the steps of the solution that repair a hidden fault or a mistake. A hint has their titles, and never their commands.
 import type { Lab, PlannedFault } from '../../labs/index.ts';
 import { type OutlinedStep, outlineScript } from '../../walkthrough/outline.ts';
 import { isReadOnly } from '../../walkthrough/readOnly.ts';
@@ -26,4 +26,11 @@ export function offerAllChanges({ solution }: Lab): SolutionOffer {
   const steps = outlineScript(solution) ?? [];
   const index = steps.findIndex(changesSomething);
   return index < 0 ? {} : offerSteps(steps.slice(0, index), steps.filter(changesSomething));
+}
+
+/** Returns the step that has this command. */
+export function offerStepOf({ solution }: Lab, line: string): SolutionOffer {
+  const steps = outlineScript(solution) ?? [];
+  const index = steps.findIndex(({ commands }) => commands.some((part) => line.startsWith(sourceOf(part))));
+  return index < 0 ? {} : offerSteps(steps.slice(0, index), steps.slice(index, index + 1));
 }

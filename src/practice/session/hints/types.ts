@@ -1,6 +1,7 @@
 // A hint, a series of hints, and what they are chosen from.
 import type { ClusterState } from '#cluster/index.ts';
-import type { Diagnosis, Evidence, RepairStep, StandingChanges } from '../../diagnosis/types.ts';
+import type { WorkBudget } from '#lib/sim/index.ts';
+import type { Diagnosis, Evidence, RecordedWork, RepairStep } from '../../diagnosis/types.ts';
 import type { Translations } from '../../i18n/index.ts';
 import type { CheckResult, DocsPage, Lab, PlannedFault } from '../../labs/index.ts';
 import type { DocsPassage } from '../../labs/pages/passages.ts';
@@ -75,10 +76,12 @@ export interface TaskContext {
   results: readonly CheckResult[];
   opened: Pick<Opened, 'before' | 'diagnosisShown' | 'testTime' | 'retry'>;
   pages: readonly DocsPage[];
-  /** Holds the cluster's lock, which `loadStart` takes too. */
+  /** Holds the cluster's lock, which `loadWork` takes too. */
   withState<Result>(use: (state: ClusterState) => Result): Result;
   /** The results of the slow searches in this state, which `recall` reads and extends. */
   searches?: HintSearches | undefined;
+  /** That of the whole request, which its diagnosis spends too. The searches of an incident stop when it is spent. */
+  budget: WorkBudget;
 }
 
 export interface HintContext extends TaskContext {
@@ -88,8 +91,6 @@ export interface HintContext extends TaskContext {
   hasStarted: boolean;
   /** The user has checked the work since its last change. */
   isChecked: boolean;
-  /** The cluster before the user's first change, if the attempt is recorded. */
-  loadStart(): ClusterState | undefined;
-  /** Slow. */
-  findStandingChanges(): StandingChanges | undefined;
+  /** Returns undefined unless the attempt is recorded. */
+  loadWork(): RecordedWork | undefined;
 }

@@ -107,7 +107,7 @@ export function revealHint(
   // This is read first, so that the hint is discarded if another window opens another lab or step during the search.
   const opened = store.readProgress().opened as Opened;
   const lab = readOpenLab();
-  const series = chooseHints(store, reviews, lab, opened, words, known);
+  const series = chooseHints(store, reviews.openWork(), lab, opened, words, known);
   return store.transact(() => {
     if (!isStillAt(store, opened))
       throw new SessionError('Another window has changed the task. Run `cka-lab hint` again.');

@@ -6,19 +6,19 @@ import { describeCrash } from '#lib/crash.ts';
 import { deepEqual } from '#lib/json.ts';
 import { CanceledError } from '#lib/sim/index.ts';
 import { noChanges, type UserChanges } from '../../diagnosis/concealment.ts';
-import { findStandingChanges } from '../../diagnosis/explain/standingChanges.ts';
 import { addUserFiles } from '../../diagnosis/files.ts';
 import { type DiagnosisOptions, diagnose } from '../../diagnosis/index.ts';
 import { findOmittedItem } from '../../diagnosis/omission.ts';
 import { findUserChanges } from '../../diagnosis/readChanges.ts';
 import { forkCluster } from '../../diagnosis/scripts.ts';
 import { listFailures } from '../../diagnosis/trial.ts';
-import type { DiagnosedTask, DiagnosisResult, StandingChanges, WorkStep } from '../../diagnosis/types.ts';
+import type { DiagnosedTask, DiagnosisResult, RecordedWork, WorkStep } from '../../diagnosis/types.ts';
 import { findFailureChain } from '../../diagnosis/why/failure.ts';
 import { type CheckResult, checkStatusOf, givenFilesOf, isCrossed } from '../../labs/index.ts';
 import type { FaultChain, SavedDiagnosis } from '../../review/record.ts';
 import { isFailureStatus } from '../../review/slips.ts';
 import { createAttemptClock } from '../../review/time.ts';
+import type { Timeline } from '../../review/timeline.ts';
 import { isReadOnly } from '../../walkthrough/readOnly.ts';
 import type { Cause } from '../../why/types.ts';
 import { DocsCatalog } from '../docsCatalog.ts';
@@ -30,6 +30,9 @@ import { proveSlips } from './provedSlips.ts';
 
 /** About one second and five seconds. A command that also has a verdict to print is quick. */
 export const maxDiagnosisWork = { quick: 120_000, patient: 600_000 };
+
+/** For the diagnosis and all searches of one hint in an incident, whose trials are slow. */
+export const maxHintWork = 200_000;
 
 export const optionsOfBudget = (maxWork: number): DiagnosisOptions => ({
   maxWork,
@@ -124,6 +127,15 @@ export function loadWork(store: SessionStore, attempt: RecordedAttempt): LoadedW
   return loadedWork.get(attempt);
 }
 
+const recordedWork = new WeakMap<RecordedAttempt, RecordedWork | undefined>();
+
+/** Like `loadWork`, with the user's steps. */
+export const loadRecordedWork = (store: SessionStore, attempt: RecordedAttempt): RecordedWork | undefined =>
+  recordedWork.getOrInsertComputed(attempt, () => {
+    const { task, state } = loadWork(store, attempt) ?? {};
+    return task && state && { task, work: { steps: listStepsFromStart(store, attempt, state), state } };
+  });
+
 /** Without a record, anything may have changed, but no check is known to read it. */
 export function loadUserChanges(store: SessionStore, attempt: RecordedAttempt | undefined): UserChanges {
   if (attempt && !mayHaveStarted(attempt)) return noChanges;
@@ -136,7 +148,7 @@ export function loadUserChanges(store: SessionStore, attempt: RecordedAttempt | 
   return { hasAny: () => load().hasAny(), affects: (result) => load().affects(result) };
 }
 
-const countWorkSteps = ({ timeline }: RecordedAttempt): number =>
+const countWorkSteps = (timeline: Timeline): number =>
   timeline.steps.findLastIndex(
     ({ kind, line, change }) => kind !== 'command' || change || !isReadOnly(line, { isCertain: true }),
   ) + 1;
@@ -146,14 +158,14 @@ export function mayHaveStarted(attempt: RecordedAttempt): boolean {
   const given = givenFilesOf(attempt.lab);
   const hasNewFile = Object.keys(attempt.timeline.files).some((name) => !Object.hasOwn(given, name));
   const hasEarlierWork = (attempt.record.header.retryOf ?? attempt.lab.answerFiles) !== undefined;
-  return countWorkSteps(attempt) > 0 || hasNewFile || hasEarlierWork;
+  return countWorkSteps(attempt.timeline) > 0 || hasNewFile || hasEarlierWork;
 }
 
 /** Time alone changes the cluster in use, so its state is identified by the user's steps and the failed checks. */
-const keyOf = (attempt: RecordedAttempt, results: readonly CheckResult[]): string =>
+export const identifyWork = (timeline: Timeline, results: readonly CheckResult[]): string =>
   JSON.stringify([
-    countWorkSteps(attempt),
-    attempt.timeline.files,
+    countWorkSteps(timeline),
+    timeline.files,
     results.filter((result) => checkStatusOf(result) === 'failed').map(({ id }) => id),
   ]);
 
@@ -164,7 +176,7 @@ function readDiagnosis(
   results: readonly CheckResult[],
   isQuick = false,
 ): SavedDiagnosis | undefined {
-  const key = keyOf(attempt, results);
+  const key = identifyWork(attempt.timeline, results);
   const saved = store.attempts?.readDiagnosis(attempt.id);
   if (saved?.key === key && (isQuick || !saved.isQuick)) return saved;
   if (!mayHaveStarted(attempt)) return { key, ...notStarted };
@@ -193,12 +205,12 @@ export function diagnoseRecord(
   options: DiagnosisOptions,
 ): Omit<SavedDiagnosis, 'key'> {
   const found = guardDiagnosis(() => {
-    const work = loadWork(store, attempt);
-    if (!work) return undefined;
+    const { task, work } = loadRecordedWork(store, attempt) ?? {};
+    if (!task || !work) return undefined;
 
-    const steps = listStepsFromStart(store, attempt, work.state);
     const docs = new DocsCatalog(store).forDiagnosis(attempt.lab);
-    return diagnose(work.task, { steps, state: work.state }, results, { ...options, docs });
+    const maxWork = attempt.lab.incident ? Math.min(options.maxWork, maxHintWork) : options.maxWork;
+    return diagnose(task, work, results, { ...options, maxWork, docs });
   });
   const addSlips = (): DiagnosisResult => {
     const work = keepsChain(attempt) ? loadWork(store, attempt) : undefined;
@@ -212,13 +224,6 @@ export function diagnoseRecord(
   };
 }
 
-/** Slow, and never saved, so that no check or report shows it. */
-export const findStandingChangesOf = (store: SessionStore, attempt: RecordedAttempt): StandingChanges | undefined =>
-  guardSearch(() => {
-    const { task, state } = loadWork(store, attempt) ?? {};
-    return task && state && findStandingChanges(task, { steps: listStepsFromStart(store, attempt, state), state });
-  });
-
 /** Like `diagnoseAttempt`, but saves nothing, because a saved diagnosis is one that the user has asked for. */
 export const previewDiagnosis = (
   store: SessionStore,
@@ -227,7 +232,7 @@ export const previewDiagnosis = (
 ): SavedDiagnosis =>
   readDiagnosis(store, attempt, results) ?? {
     ...diagnoseRecord(store, attempt, results, optionsOfBudget(maxDiagnosisWork.patient)),
-    key: keyOf(attempt, results),
+    key: identifyWork(attempt.timeline, results),
   };
 
 /** Slow, unless the result is saved. */
@@ -241,7 +246,7 @@ export function diagnoseAttempt(
   const known = readDiagnosis(store, attempt, results, options.isQuick);
   if (known) return known;
 
-  const result = { ...diagnoseRecord(store, attempt, results, options), key: keyOf(attempt, results) };
+  const result = { ...diagnoseRecord(store, attempt, results, options), key: identifyWork(attempt.timeline, results) };
   store.attempts?.saveDiagnosis(attempt.id, result);
   return result;
 }

@@ -5,7 +5,7 @@ import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { getOwn } from '#lib/json.ts';
 import { runCancelable } from '#lib/sim/index.ts';
-import { findOpenFault } from '../../diagnosis/incidentHints.ts';
+import { findOpenFault } from '../../diagnosis/incident/evidence.ts';
 import type { CheckSpec } from '../../labs/checks/kind.ts';
 import { isSafeguardsCheck } from '../../labs/checks/safeguards/spec.ts';
 import { type CheckResult, checkStatusOf, givenFilesOf, type Lab, type LabScore } from '../../labs/index.ts';

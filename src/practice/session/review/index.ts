@@ -4,13 +4,7 @@ import type { ClusterState } from '#cluster/index.ts';
 import { type Instant, runCancelable } from '#lib/sim/index.ts';
 import { reduceToFailure, withoutAnswer } from '../../diagnosis/phrases.ts';
 import { citeRequirement } from '../../diagnosis/text/requirements.ts';
-import type {
-  CheckDiagnosis,
-  DiagnosedScore,
-  Diagnosis,
-  DiagnosisResult,
-  StandingChanges,
-} from '../../diagnosis/types.ts';
+import type { CheckDiagnosis, DiagnosedScore, Diagnosis, DiagnosisResult } from '../../diagnosis/types.ts';
 import { type CheckResult, isCrossed, type Lab, type LabScore, sortFailures } from '../../labs/index.ts';
 import {
   createEmptyProgress,
@@ -28,17 +22,10 @@ import { diagnoseOpenStep } from '../labs/stepDiagnosis.ts';
 import { ignoreSessionError, SessionError, type SessionStore } from '../sessionStore.ts';
 import { AttemptTicks } from '../ticks/index.ts';
 import { listAlternatives, noAlternatives } from './alternatives.ts';
-import {
-  diagnoseAttempt,
-  diagnoseGradedAttempt,
-  findStandingChangesOf,
-  loadUserChanges,
-  loadWork,
-  maxDiagnosisWork,
-  mayHaveStarted,
-} from './diagnosis.ts';
+import { diagnoseGradedAttempt, loadUserChanges, maxDiagnosisWork } from './diagnosis.ts';
 import { Disputes } from './disputes.ts';
 import { RecordedAttempt } from './grading.ts';
+import { type OpenWork, openWork } from './openWork.ts';
 import { joinStagedResults, stageTestDiagnosis } from './pending.ts';
 import { listHeaders, openRecord } from './records.ts';
 import { followsLostTest, loadStateBefore, prepareRetry } from './retry.ts';
@@ -164,41 +151,9 @@ export class AttemptReviews {
     return openRecord(this.store, this.findCurrent());
   }
 
-  /** False if the user has certainly changed nothing in the open lab. */
-  mayHaveStarted(): boolean {
-    const attempt = this.openCurrent();
-    return attempt !== undefined && mayHaveStarted(attempt);
-  }
-
-  /** Returns the cluster of the open lab before the user's first change, if the attempt is recorded. */
-  loadOpenStart(): ClusterState | undefined {
-    const attempt = this.openCurrent();
-    return attempt && loadWork(this.store, attempt)?.task.start;
-  }
-
-  /** Whether the user has checked the open lab since its last change. */
-  isChecked(): boolean {
-    const events = this.openCurrent()?.timeline.events ?? [];
-    return events.findLast(({ type }) => type === 'check' || type === 'change')?.type === 'check';
-  }
-
-  /** `results` are those of the open lab's present state. */
-  diagnoseOpenLab(results: readonly CheckResult[]): DiagnosisResult {
-    const attempt = this.openCurrent();
-    if (attempt) {
-      const saveSlips = trackOpenSlips(this.store, 'help');
-      const found = diagnoseAttempt(this.store, attempt, results);
-      saveSlips(found);
-      return found;
-    }
-    const ofStep = diagnoseOpenStep(this.store, results, maxDiagnosisWork.patient);
-    return ofStep ?? { diagnosis: undefined, hasStarted: false, isComplete: true };
-  }
-
-  /** For an open incident that has no diagnosis and no open fault. */
-  findStandingChanges(): StandingChanges | undefined {
-    const attempt = this.openCurrent();
-    return attempt && findStandingChangesOf(this.store, attempt);
+  /** Reads the record of the open lab once, for one request. */
+  openWork(): OpenWork {
+    return openWork(this.store, this.openCurrent());
   }
 
   /** Call when the user is shown what differs. The hints then do not repeat it. */

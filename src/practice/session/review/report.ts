@@ -1,4 +1,6 @@
 // Builds the review of an attempt from its steps and their grades.
+import type { StepHarm } from '../../diagnosis/incident/harmOfSteps.ts';
+import { sharesFinding } from '../../diagnosis/trial.ts';
 import { isSafeguardsCheck } from '../../labs/checks/safeguards/spec.ts';
 import { scoreFindings } from '../../labs/grade.ts';
 import type { Lab } from '../../labs/index.ts';
@@ -43,6 +45,18 @@ function reviewCommand(step: TimelineStep, index: number, grades: GradeSeries, c
     broke: listChanged(false),
     inputs,
   };
+}
+
+/** In an incident, a command breaks a check only if its changes do so on the solved cluster, as they did in the user's. */
+const listHarmedChecks = (harm: StepHarm, laterGrades: GradeSeries): string[] =>
+  harm.filter((check) => laterGrades.some((grade) => sharesFinding(check, grade?.checks ?? []))).map(({ id }) => id);
+
+/** A check of an incident can also stop holding after a right repair, which exposes the next fault. */
+function blameHarm(check: ReviewedCheck, commands: readonly ReviewedCommand[]): ReviewedCheck {
+  if (check.outcome !== 'broken') return check;
+
+  const harmful = commands.findLast(({ number, broke }) => number <= (check.command ?? 0) && broke.includes(check.id));
+  return harmful ? { ...check, command: harmful.number } : { ...check, outcome: 'failed', command: null };
 }
 
 /** When all of these checks came to hold, or stopped holding. */
@@ -94,6 +108,8 @@ interface ReviewInputs {
   hidesSolution: boolean;
   shorter: readonly ShorterCommand[];
   slips: readonly DecidedSlip[];
+  /** For each step of an incident. Empty until they have been tested. */
+  harm: readonly StepHarm[];
   /** Set while some states are still to be graded. */
   grading: GradingProgress | undefined;
   recordedPoints: number | undefined;
@@ -101,13 +117,17 @@ interface ReviewInputs {
 
 export function buildReview(
   attempt: RecordedAttempt,
-  { hidesSolution, shorter, slips, grading, recordedPoints }: ReviewInputs,
+  { hidesSolution, shorter, slips, harm, grading, recordedPoints }: ReviewInputs,
 ): Omit<AttemptReview, keyof LabAlternatives> {
   const { record, lab, timeline, isInProgress, gradeSeries: grades } = attempt;
   const { steps, events } = timeline;
   const clock = createAttemptClock(timeline, attempt.record.header.exam !== undefined);
   const points = grades.at(-1)?.points;
   const isRescored = points !== undefined && recordedPoints !== undefined && points !== recordedPoints;
+  const commands = steps.map((step, i) => ({
+    ...reviewCommand(step, i, grades, clock),
+    ...(lab.incident && { broke: listHarmedChecks(harm[i] ?? [], grades.slice(i + 1)) }),
+  }));
   return {
     ...record.header,
     inProgress: isInProgress,
@@ -115,12 +135,13 @@ export function buildReview(
     canRetry: record.isRestorable && steps.length > 0,
     points: isRescored ? recordedPoints : (points ?? null),
     startPoints: grades[0]?.points ?? null,
-    commands: steps.map((step, i) => reviewCommand(step, i, grades, clock)),
+    commands,
     checks: lab.checks
       .filter(
         (check) => !isSafeguardsCheck(check) || grades.some((grade) => findCheck(grade, check.id)?.holds === false),
       )
-      .map((check) => reviewCheck(check, grades)),
+      .map((check) => reviewCheck(check, grades))
+      .map((check) => (lab.incident ? blameHarm(check, commands) : check)),
     items: reviewItems(lab, grades),
     requests: events.flatMap((event) => {
       if (event.type !== 'check' && event.type !== 'hint' && event.type !== 'why' && event.type !== 'solution')

@@ -1,6 +1,7 @@
 // Results that can be shown at once and are completed by slow jobs, which may run in another process.
 
 import { runCancelable } from '#lib/sim/index.ts';
+import { type StepHarm, testSteps } from '../../diagnosis/incident/harmOfSteps.ts';
 import { addressRetry, withoutAnswer } from '../../diagnosis/phrases.ts';
 import type { CheckResult, Lab } from '../../labs/index.ts';
 import type { TaskRecord } from '../../progress/index.ts';
@@ -12,7 +13,7 @@ import type { SideEffect } from '../../sideEffects/types.ts';
 import { Solutions, type WalkthroughStep } from '../labs/solution.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { listAlternatives, listUngradedForMistakes, noAlternatives } from './alternatives.ts';
-import { diagnoseGradedAttempt, readGradedDiagnosis } from './diagnosis.ts';
+import { diagnoseGradedAttempt, guardSearch, loadRecordedWork, readGradedDiagnosis } from './diagnosis.ts';
 import { type AttemptSnapshot, type GradingTarget, RecordedAttempt } from './grading.ts';
 import { findRecordedPoints } from './recordedPoints.ts';
 import { buildReview } from './report.ts';
@@ -23,7 +24,7 @@ export interface ReviewJob {
   attempt: number;
   snapshot: AttemptSnapshot;
   /** Finding shorter commands, the chains of faults and the diagnosis are jobs too, because they load states. */
-  target: GradingTarget | 'nextUngraded' | 'shorter' | 'chains' | 'diagnosis' | 'sideEffects' | 'walkthrough';
+  target: GradingTarget | 'nextUngraded' | 'shorter' | 'chains' | 'harm' | 'diagnosis' | 'sideEffects' | 'walkthrough';
   /** For `walkthrough`: the lab as it is open. */
   lab?: Lab;
   /** For `diagnosis`: the results of the last state. */
@@ -35,6 +36,7 @@ export interface ReviewJobResult {
   grade?: StateGrade | undefined;
   shorter?: readonly ShorterCommand[];
   chains?: readonly (FaultChain | null)[];
+  harm?: readonly StepHarm[];
   diagnosis?: SavedDiagnosis;
   sideEffects?: readonly SideEffect[];
   steps?: WalkthroughStep[] | undefined;
@@ -72,6 +74,10 @@ function runJob(
   if (target === 'walkthrough') return { steps: new Solutions(store).deriveFromRecord(lab, attempt) };
   if (target === 'diagnosis') return { diagnosis: diagnoseGradedAttempt(store, attempt, results) };
   if (target === 'sideEffects') return { sideEffects: findAttemptSideEffects(store, attempt) };
+  if (target === 'harm') {
+    const recorded = loadRecordedWork(store, attempt);
+    return { harm: (recorded && guardSearch(() => runCancelable(() => testSteps(recorded)))) ?? [] };
+  }
   if (target === 'chains') {
     const [first] = attempt.checkpoints;
     const state = first && attempt.loadState(first);
@@ -176,6 +182,7 @@ export class StagedReview implements StagedResult<AttemptReview> {
   private readonly stateCount: number;
   private shorter: readonly ShorterCommand[] | undefined;
   private chains: readonly (FaultChain | null)[] | undefined;
+  private harm: readonly StepHarm[] | undefined;
   private diagnosis: SavedDiagnosis | undefined;
   private sideEffects: readonly SideEffect[] | undefined;
   private review: AttemptReview | undefined;
@@ -207,6 +214,7 @@ export class StagedReview implements StagedResult<AttemptReview> {
       hidesSolution: this.hidesSolution,
       shorter: this.shorter ?? [],
       slips: listDecidedSlips(this.store, attempt, this.diagnosis),
+      harm: this.harm ?? [],
       grading,
       recordedPoints: findRecordedPoints(attempt, this.store.readProgress()),
     });
@@ -237,6 +245,7 @@ export class StagedReview implements StagedResult<AttemptReview> {
     this.diagnosis ??= results && readGradedDiagnosis(this.store, attempt, results);
     this.review = undefined;
     if (results && !this.diagnosis) return createDiagnosisJob(attempt, results);
+    if (attempt.lab.incident && !this.harm) return createJob(attempt, 'harm');
     if (!this.shorter) return createJob(attempt, 'shorter');
     if (attempt.lab.incident && !this.hidesSolution && !this.chains) return createJob(attempt, 'chains');
 
@@ -249,11 +258,12 @@ export class StagedReview implements StagedResult<AttemptReview> {
 
   accept(
     { target }: ReviewJob,
-    { grade, shorter = [], chains = [], sideEffects = [], diagnosis }: ReviewJobResult,
+    { grade, shorter = [], chains = [], harm = [], sideEffects = [], diagnosis }: ReviewJobResult,
   ): void {
     if (target === 'shorter') this.shorter = shorter;
     else if (target === 'diagnosis') this.diagnosis = diagnosis;
     else if (target === 'sideEffects') this.sideEffects = sideEffects;
+    else if (target === 'harm') this.harm = harm;
     else if (target === 'chains') this.chains = chains;
     else if (typeof target === 'object') this.attempt.setGrade(target, grade);
     this.review = undefined;

@@ -1,7 +1,7 @@
 // Prepares the diagnosis and the hints for a state of the open lab, in another process. It takes no lock and saves nothing.
-import { runCancelable } from '#lib/sim/index.ts';
+import { runCancelable, WorkBudget } from '#lib/sim/index.ts';
 import { findHintSteps, needsGrade } from '../hints/choose.ts';
-import { findStandingChangesOf, loadWork, mayHaveStarted, previewDiagnosis } from '../review/diagnosis.ts';
+import { loadRecordedWork, maxHintWork, mayHaveStarted, previewDiagnosis } from '../review/diagnosis.ts';
 import { RecordedAttempt } from '../review/grading.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import type { HelpJob, PreparedHelp } from './helpTypes.ts';
@@ -13,7 +13,9 @@ export function runHelpJob(store: SessionStore, job: HelpJob): PreparedHelp {
 
   const attempt = new RecordedAttempt(store, store.attempts, job.attempt, { eventCount, live: state });
   return runCancelable(() => {
+    const budget = new WorkBudget(maxHintWork);
     const saved = job.diagnosis ?? previewDiagnosis(store, attempt, results);
+
     const { diagnosis, hasStarted } = saved;
     const searches = {};
 
@@ -29,8 +31,8 @@ export function runHelpJob(store: SessionStore, job: HelpJob): PreparedHelp {
       diagnosis,
       hasStarted,
       isChecked: false,
-      loadStart: () => loadWork(store, attempt)?.task.start,
-      findStandingChanges: () => (hasStarted ? findStandingChangesOf(store, attempt) : undefined),
+      budget,
+      loadWork: () => loadRecordedWork(store, attempt),
     });
     return { diagnosis: saved, searches };
   });

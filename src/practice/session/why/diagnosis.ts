@@ -13,11 +13,12 @@ export function findOpenDiagnosis(store: SessionStore): Diagnosis | undefined {
   const { opened } = store.readProgress();
   const template = opened && store.labInUse(opened.lab);
   const reviews = new AttemptReviews(store);
-  if (!opened || !template || !(opened.position || reviews.mayHaveStarted())) return undefined;
+  const work = reviews.openWork();
+  if (!opened || !template || !(opened.position || work.mayHaveStarted())) return undefined;
 
   const lab = fillOpenedLab(template, opened);
   const { results } = gradeOpenLab(store, opened.position ? labAtPage(lab, opened.position.page) : lab, opened);
-  const diagnosis = withoutAnswer(reviews.diagnoseOpenLab(results).diagnosis);
+  const diagnosis = withoutAnswer(work.diagnose(results).diagnosis);
   if (diagnosis) reviews.recordDiagnosisShown(diagnosis);
   return diagnosis;
 }

@@ -3,7 +3,7 @@
 import type { Cluster, ClusterState } from '#cluster/index.ts';
 import { workHostOf } from '#cluster/state.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
-import { findVisibleFault } from '../../diagnosis/incidentHints.ts';
+import { findVisibleFault } from '../../diagnosis/incident/evidence.ts';
 import { mayHaveCause } from '../../diagnosis/why/awaited.ts';
 import { createCheckContext, explainCheck } from '../../diagnosis/why/checks.ts';
 import { copyCluster, createWhyContext } from '../../diagnosis/why/context.ts';

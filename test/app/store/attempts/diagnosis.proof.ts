@@ -321,12 +321,13 @@ it('does not give a controller that the task lacks by design as the cause of a m
 it('discards a hint if another window opens a lab during its search', async () => {
   const { session } = await attempt(misplace);
   const { reviews } = session;
-  const diagnose = reviews.diagnoseOpenLab.bind(reviews);
-  reviews.diagnoseOpenLab = (results) => {
-    const found = diagnose(results);
+  const work = reviews.openWork();
+  const diagnose: typeof work.diagnose = (results) => {
+    const found = work.diagnose(results);
     session.play({ ...lab, id: 'wl-other' });
     return found;
   };
+  reviews.openWork = () => ({ ...work, diagnose });
   expect(() => session.hint()).toThrow('Another window has changed the task. Run `cka-lab hint` again.');
   expect(session.opened().hintsShown).toEqual([]);
 });
@@ -367,7 +368,7 @@ it('finds the harmful change among many harmless ones in a lab without a solutio
   `);
 });
 
-it('gives the chain of `why` before the way back for a mistake without a repair', async () => {
+it('gives the chain of `why` for a mistake without a repair', async () => {
   const conditions = [{ that: 'object.status.phase == "Running"', expect: 'a running Pod' }];
   const target = { resource: 'pods', namespace: 'default', name: 'web', conditions };
   const fixture = await attempt(['kubectl set image pod web web=nginx:nope'], {
@@ -377,23 +378,18 @@ it('gives the chain of `why` before the way back for a mistake without a repair'
     checks: [{ id: 'runs', kind: 'object', title: 'It runs', weight: 100, ...target }],
   });
   fixture.wait(30);
-  const hints = [1, 2, 3].map(() => readHint(fixture));
+  const hints = [1, 2].map(() => readHint(fixture));
   expect(hints.join('\n').replace(/\d:\d\d/g, '0:00')).toMatchInlineSnapshot(`
-    "1 of 3: Container web of Pod web does not start because the kubelet cannot get the image nginx:nope. This command shows it:
+    "1 of 2: Container web of Pod web does not start because the kubelet cannot get the image nginx:nope. This command shows it:
 
     \`\`\`
     kubectl describe pod web -n default
     \`\`\`
-    2 of 3: \`containers.image\` of Pod web in namespace default was changed from \`nginx:1.999\` to \`nginx:nope\`, and the present failure leads back to this value. You set it at 0:00, with \`kubectl set image pod web web=nginx:nope\`.
+    2 of 2: \`containers.image\` of Pod web in namespace default was changed from \`nginx:1.999\` to \`nginx:nope\`, and the present failure leads back to this value. You set it at 0:00, with \`kubectl set image pod web web=nginx:nope\`.
 
     Use kubectl create.
 
-    The image nginx:nope does not exist: its repository has no such tag. Look at pod/web -n default, spec.containers\\[0\\].image.
-    3 of 3: Continue from the state before your \`kubectl set image pod web web=nginx:nope\` at 0:00. The task can be solved from there.
-
-    \`\`\`
-    cka-lab review --retry 1
-    \`\`\`"
+    The image nginx:nope does not exist: its repository has no such tag. Look at pod/web -n default, spec.containers\\[0\\].image."
   `);
 });
 

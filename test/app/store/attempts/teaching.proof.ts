@@ -104,7 +104,7 @@ it('does not count the slip of an exam again in its repair', async () => {
 it('numbers only the commands of the repair itself', async () => {
   const fixture = createFixture(stating);
   const { session } = fixture;
-  const diagnose = () => session.reviews.diagnoseOpenLab(session.check().results).diagnosis;
+  const diagnose = () => session.reviews.openWork().diagnose(session.check().results).diagnosis;
   await routes.repair(fixture, immediate);
   expect(diagnose()).toMatchObject({ kind: 'mistake', command: undefined });
 

@@ -38,10 +38,9 @@ export function readIncidentHints(lab: Incident, present: PreparedLabCluster): {
   const words = loadTranslations('en');
   const reviews = {
     mayHaveStarted: () => true,
-    loadOpenStart: () => undefined,
-    findStandingChanges: () => undefined,
+    load: () => undefined,
     isChecked: () => true,
-    diagnoseOpenLab: () => ({ diagnosis: undefined, hasStarted: true, isComplete: true }),
+    diagnose: () => ({ diagnosis: undefined, hasStarted: true, isComplete: true }),
   };
   const opened = { lab: lab.id, before: present.before, hints: 0 };
   const { key = '', hints = [] } = chooseHints(openIncident(lab, present), reviews, lab, opened, words) ?? {};

@@ -5,7 +5,7 @@ import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import { listNotices } from '#cluster/notices.ts';
 import { fnv32 } from '#lib/sim/index.ts';
-import { findOpenFault, findVisibleFault } from '#practice/diagnosis/incidentHints.ts';
+import { findOpenFault, findVisibleFault } from '#practice/diagnosis/incident/evidence.ts';
 import { drawIncident } from '#practice/labs/incidents/draw.ts';
 import type { Fault } from '#practice/labs/incidents/types.ts';
 import {

@@ -101,18 +101,22 @@ it('gives hints for the lowest open fault, and keeps working after the catalog c
   incidents.faults = catalog.faults;
   expect(session.reset().lab).toEqual(lab);
 
-  const way = { number: 1, of: 2, text: dns?.hints.slice(0, 2).join('\n\n') };
-  const cause = { number: 2, of: 2, text: dns?.hints[2] };
-  expect([1, 2, 2].map(() => session.hint())).toMatchObject([way, cause, cause]);
+  const method = { number: 1, of: 3, text: expect.stringContaining(dns?.firstLook?.command ?? '') };
+  const layer = { number: 2, of: 3, text: dns?.hints.slice(0, 2).join('\n\n') };
+  const cause = { number: 3, of: 3, text: dns?.hints[2] };
+  expect([1, 2, 3, 3].map(() => session.hint())).toMatchObject([method, layer, cause, cause]);
   await type(dns?.repair);
-  expect(session.hint()).toMatchObject({ ...way, text: service?.hints.slice(0, 2).join('\n\n') });
+  expect([1, 2].map(() => session.hint())).toMatchObject([
+    method,
+    { ...layer, text: service?.hints.slice(0, 2).join('\n\n') },
+  ]);
   await type(service?.repair);
   expect(session.hint().text).toMatch(/^The evidence of the original causes is gone\./);
 
   expect(session.check().points).toBe(100);
   const { incidents: counts, attempts } = session.progress.view();
   expect(counts).toEqual({ tried: 1, solved: 1 });
-  expect(attempts).toMatchObject([{ lab: 'incident-2-1', points: 100, hints: 4 }]);
+  expect(attempts).toMatchObject([{ lab: 'incident-2-1', points: 100, hints: 6 }]);
 });
 
 it('uses incidents for half of the troubleshooting tasks of a random exam', () => {

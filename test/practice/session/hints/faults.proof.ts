@@ -63,13 +63,15 @@ for (const { id } of readIncidentCatalog().faults)
     const { state, before } = prepareIncident(lab);
     const planned = lab.incident.faults[0] ?? expect.unreachable();
     const hints = listHints(lab, { state, before });
-    const [way, cause] = hints;
+    const [way, layer, cause] = hints;
     const passageOf = (hint: Hint | undefined) => `${hint?.passage?.page.id}#${hint?.passage?.section.id}`;
 
-    expect(hints.map(({ topic }) => topic)).toEqual(['where', 'cause']);
+    expect(hints.map(({ topic }) => topic)).toEqual(['where', 'where', 'cause']);
     expect(passageOf(way)).toBe(lab.symptoms?.[0]?.passage);
-    expect(way?.text).toMatch(/```/);
-    expect(way?.text).not.toContain(planned.hints.at(-1));
+    expect(way?.text).toContain(planned.firstLook?.command);
+    expect(layer?.text).toMatch(/```/);
+    expect(layer?.text).not.toContain(`\n${planned.firstLook?.command}\n`);
+    expect(layer?.text).not.toContain(planned.hints.at(-1));
 
     expect(cause?.text).toContain(planned.hints.at(-1));
     expect(hints.map(passageOf)).toContain(getFault(id).passage);

@@ -6,11 +6,11 @@ import { copyClusterState } from '#cluster/copy.ts';
 import { diagnose } from '#practice/diagnosis/index.ts';
 import { forkCluster } from '#practice/diagnosis/scripts.ts';
 import { listFailures } from '#practice/diagnosis/trial.ts';
-import type { Diagnosis, DiagnosisResult, Work } from '#practice/diagnosis/types.ts';
+import type { Diagnosis, DiagnosisResult, RecordedWork, Work } from '#practice/diagnosis/types.ts';
 import type { CheckResult, Lab } from '#practice/labs/index.ts';
 import type { Opened } from '#practice/progress/index.ts';
 import type { PreparedLabCluster } from '#practice/runner/prepare.ts';
-import { chooseHints, type HintReviews } from '#practice/session/hints/choose.ts';
+import { chooseHints } from '#practice/session/hints/choose.ts';
 import { formatHint } from '#practice/session/hints/text.ts';
 import type { Hint } from '#practice/session/hints/types.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
@@ -26,16 +26,15 @@ export function listHints(
   { state, before }: Pick<PreparedLabCluster, 'state' | 'before'>,
   diagnoseOpenLab?: Diagnoser,
   shown?: Diagnosis,
-  findStandingChanges: HintReviews['findStandingChanges'] = () => undefined,
+  recorded?: RecordedWork,
 ): readonly Hint[] {
   const store = createMemorySessionStore([], initialClusterState, () => state.sim.now, { pages: readPages() });
   store.enter(copyClusterState(state));
   const reviews = {
     mayHaveStarted: () => diagnoseOpenLab !== undefined,
-    loadOpenStart: () => undefined,
-    findStandingChanges,
+    load: () => recorded,
     isChecked: () => shown !== undefined,
-    diagnoseOpenLab: diagnoseOpenLab ?? (() => expect.unreachable()),
+    diagnose: diagnoseOpenLab ?? (() => expect.unreachable()),
   };
 
   const opened = { before, diagnosisShown: shown?.key } as Opened;

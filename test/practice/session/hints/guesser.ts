@@ -4,22 +4,29 @@ import { expect } from 'vitest';
 import { loadTranslations } from '#app/content/translations.ts';
 import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster } from '#cluster/index.ts';
-import { findStandingChanges } from '#practice/diagnosis/explain/standingChanges.ts';
-import { listOpenFaults } from '#practice/diagnosis/incidentHints.ts';
+import { listOpenFaults } from '#practice/diagnosis/incident/evidence.ts';
+import { findStandingChanges } from '#practice/diagnosis/incident/standingChanges.ts';
 import { diagnose } from '#practice/diagnosis/index.ts';
 import { formatPhrases } from '#practice/diagnosis/phrases.ts';
 import { recordLines, scriptInterval, splitScript } from '#practice/diagnosis/scripts.ts';
-import type { DiagnosedTask, RepairStep, Work } from '#practice/diagnosis/types.ts';
+import type { DiagnosedTask, Diagnosis, RepairStep, Work } from '#practice/diagnosis/types.ts';
 import { RepairTerminal } from '#practice/diagnosis/typing.ts';
-import type { CheckResult } from '#practice/labs/index.ts';
+import type { CheckResult, PlaceholderValues } from '#practice/labs/index.ts';
 import { formatHint } from '#practice/session/hints/text.ts';
 import type { Hint } from '#practice/session/hints/types.ts';
-import { maxDiagnosisWork } from '#practice/session/review/diagnosis.ts';
+import { maxHintWork } from '#practice/session/review/diagnosis.ts';
 import { type Incident, prepareIncident } from '../../labs/incidents/proof.ts';
 import { formatWholeHint } from './format.ts';
 import { listHints } from './growth.ts';
 
+/** Replaces each word such as `__NS__` with a value of the incident. */
+export const fillValues = (script: string, values: PlaceholderValues): string =>
+  script.replace(/__([A-Z]+(?:_[A-Z]+)?)__/g, (_, name: string) => String(values[name.toLowerCase()]));
+
 export class Guesser {
+  /** Whether the state for which the hints were last read has full points. */
+  isSolved = false;
+  private diagnosis: Diagnosis | undefined;
   private readonly task: DiagnosedTask;
   private work: Work;
   private hints: readonly Hint[] = [];
@@ -37,10 +44,14 @@ export class Guesser {
   readHints(): string {
     const { task, work, lab } = this;
     const start = { state: work.state, before: task.before };
-    const diagnoseWork = (results: readonly CheckResult[]) =>
-      diagnose(task, work, results, { maxWork: maxDiagnosisWork.patient });
+    const diagnoseWork = (results: readonly CheckResult[]) => {
+      const found = diagnose(task, work, results, { maxWork: maxHintWork });
+      this.isSolved = results.every(({ passed }) => passed);
+      this.diagnosis = found.diagnosis;
+      return found;
+    };
 
-    this.hints = listHints(lab, start, diagnoseWork, undefined, () => findStandingChanges(task, work));
+    this.hints = listHints(lab, start, diagnoseWork, undefined, { task, work });
     return this.hints.map(formatWholeHint).join('\n---\n');
   }
 
@@ -51,17 +62,30 @@ export class Guesser {
   /** Returns the last resort, without the searches that come before it. */
   listStandingChanges(): string {
     const words = loadTranslations('en');
-    const { what = [], repair = [] } = findStandingChanges(this.task, this.work) ?? {};
+    const { what = [], repair = [] } = findStandingChanges({ task: this.task, work: this.work }) ?? {};
     return formatHint({ text: formatPhrases(what, words), repair }, words);
   }
 
-  /** Types the repair of the last hint, or the commands of the solution that it offers. */
-  followHints(): void {
+  listLines(): string[] {
+    return this.work.steps.map(({ line }) => line);
+  }
+
+  /** Returns the command that the diagnosis calls a mistake. */
+  findBlamedLine(): string | undefined {
+    const { kind, command = 0 } = this.diagnosis ?? {};
+    return kind === 'mistake' ? this.work.steps[command - 1]?.line : undefined;
+  }
+
+  /** Returns the repair of the last hint, or the commands of the solution that it offers. */
+  findRepair(): readonly RepairStep[] | undefined {
     const { repair } = this.hints.at(-1) ?? {};
     const isNamed = (cause = ''): boolean => this.hints.some(({ text }) => text.includes(cause));
     const fault = this.lab.incident.faults.find(({ hints }) => isNamed(hints.at(-1)));
-    const script = fault && splitScript(fault.repair).map((command) => ({ command }));
-    this.type(repair ?? script ?? expect.unreachable('the hints have no commands'));
+    return repair ?? (fault && splitScript(fault.repair).map((command) => ({ command })));
+  }
+
+  followHints(): void {
+    this.type(this.findRepair() ?? expect.unreachable('the hints have no commands'));
   }
 
   private type(repair: readonly RepairStep[]): void {

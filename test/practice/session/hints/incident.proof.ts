@@ -1,13 +1,15 @@
 // Tests the hints of an incident after the user's first changes, and the step of the solution to which they lead.
 import { expect, it } from 'vitest';
+import { readIncidentCatalog } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import type { Opened } from '#practice/progress/index.ts';
 import { offerRepairOf } from '#practice/session/hints/solution.ts';
 import { reachesAnswer, resumeSolution } from '#practice/session/labs/help.ts';
+import { completeStagedResult } from '#practice/session/review/index.ts';
 import { listScriptSteps } from '#practice/walkthrough/derive.ts';
 import { AttemptFixture } from '../../../app/store/attempts/fixture.ts';
 import { getTask } from '../../../tasks/catalog.ts';
-import { createIncidentWith } from '../../labs/incidents/proof.ts';
+import { createIncident, createIncidentWith } from '../../labs/incidents/proof.ts';
 import { prepareLabCached } from '../../labs/learner.ts';
 import { formatWholeHint } from './format.ts';
 import { listHints } from './growth.ts';
@@ -28,19 +30,26 @@ it.each([
   ['keeps the command that shows the setting for the cause', 'ip-forward'],
 ])('%s', (_, fault) => {
   const { session } = open(fault);
-  expect([session.hint(words), session.hint(words)].map(formatWholeHint).join('\n---\n')).toMatchSnapshot();
+  expect(
+    [1, 2, 3]
+      .map(() => session.hint(words))
+      .map(formatWholeHint)
+      .join('\n---\n'),
+  ).toMatchSnapshot();
 });
 
-it('does not repeat the overview if it also shows the symptom', () => {
-  expect(createIncidentWith('sandbox-image').incident.faults[0]?.hints.map((hint) => hint.includes('```'))).toEqual([
-    true,
-    false,
-  ]);
+it('has a second command that is not the first one', () => {
+  const repeating = readIncidentCatalog().faults.filter(({ id }) => {
+    const { firstLook, hints = [] } = createIncidentWith(id).incident.faults[0] ?? {};
+    return hints[1]?.includes(`\n${firstLook?.command}\n`);
+  });
+  expect(repeating.map(({ id }) => id)).toEqual([]);
 });
 
 it('adds the present cause to the written one once the user has changed something', async () => {
   const fixture = open('service-protocol');
   await fixture.type('kubectl scale deployment coredns -n kube-system --replicas=3');
+  fixture.session.hint(words);
   fixture.session.hint(words);
 
   expect(formatWholeHint(fixture.session.hint(words))).toMatchInlineSnapshot(`
@@ -61,6 +70,7 @@ it("states the cause of a lab's untouched fault without the links that lead to i
 
 it('opens the solution at the repair that the last hint names, which counts as the solution', () => {
   const { session } = open('service-protocol');
+  session.hint(words);
   session.hint(words);
   expect(session.peekSolution().next).toBe(0);
 
@@ -102,4 +112,19 @@ it('moves a backup out of the static Pod manifests before it follows the fault',
 
   await fixture.type(hint.repair?.[0]?.command ?? '');
   expect(fixture.session.hint(words)).toMatchObject({ topic: 'where', number: 1 });
+});
+
+it('blames a guess, and not a right repair that has let Pods reach a node with another fault', async () => {
+  const lab = { ...createIncident({ level: 3, seed: 5 }), id: 'ts-incident' };
+  const fixture = new AttemptFixture([lab]);
+  const { session } = fixture;
+  session.start(lab.id);
+  await fixture.type('kubectl taint node node02 maintenance-');
+  expect(session.hint(words).text).toMatch(/^This hint is about the report that/);
+
+  await fixture.type('kubectl scale deployment coredns -n kube-system --replicas=0');
+  const { commands, checks, diagnosis } = completeStagedResult(session.reviews.open(1));
+  expect(commands.map(({ broke }) => broke.length > 0)).toEqual([false, true]);
+  expect(checks.filter(({ outcome, command }) => outcome === 'broken' && command === 1)).toEqual([]);
+  expect(diagnosis).toMatchObject({ isGuess: true, command: 2 });
 });

@@ -180,12 +180,13 @@ describe('after a mistake', () => {
     `);
   });
 
-  it('ends with the way back if a command is blamed and no repair is found', async () => {
+  it('ends with the solution, and not with the way back, if no repair is found', async () => {
     const fixture = open({ solution: '# Look\nkubectl get storageclass' });
     await fixture.type(wrongMode);
     readHints(fixture);
 
-    expect(fixture.session.hint(words)).toMatchObject({ topic: 'repair', repair: [{ retry: expect.any(Number) }] });
+    const { repair, solution } = fixture.session.hint(words);
+    expect({ repair, solution }).toEqual({ repair: undefined, solution: {} });
   });
 
   it("ends the secret with a hint that has the answer to the user's own mistake, and never adds the last one", async () => {

@@ -38,10 +38,9 @@ describe('the hints before any work', () => {
     const store = createMemorySessionStore([], initialClusterState, () => 0, { pages });
     const reviews = {
       mayHaveStarted: () => false,
-      loadOpenStart: () => undefined,
-      findStandingChanges: () => undefined,
+      load: () => undefined,
       isChecked: () => false,
-      diagnoseOpenLab: () => expect.unreachable(),
+      diagnose: () => expect.unreachable(),
     };
     const series = chooseHints(store, reviews, lab, {} as Opened, undefined);
     return series?.hints.map(({ passage }) => idOf(passage));

@@ -4,7 +4,7 @@ import { readIncidentCatalog } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
 import { copyClusterState } from '#cluster/copy.ts';
 import { WorkBudget } from '#lib/sim/index.ts';
-import { repairFault } from '#practice/diagnosis/incidentHints.ts';
+import { findOpenFault, repairFault } from '#practice/diagnosis/incident/evidence.ts';
 import { findFailureChain } from '#practice/diagnosis/why/failure.ts';
 import { describeOpenFaults } from '#practice/session/exams/openFaults.ts';
 import { describeChain } from '#practice/session/hints/chain.ts';
@@ -31,6 +31,15 @@ it('blames no single fault if the points were lost although every fault is repai
   for (const fault of lab.incident.faults) repairFault(state, fault);
 
   expect(describeOpenFaults({ incidents: readIncidentCatalog }, lab, state)).toEqual({});
+});
+
+it('sees no evidence of a mismatch that is repaired on its other side', () => {
+  const lab = createIncidentWith('kube-dns-selector');
+  const cluster = runRepair(
+    prepareIncident(lab),
+    'kubectl label pods -n kube-system -l k8s-app=kube-dns k8s-app=coredns --overwrite',
+  );
+  expect(findOpenFault(cluster, lab.incident)).toBeUndefined();
 });
 
 it('names no object that only the test of a symptom creates', () => {

@@ -19,16 +19,16 @@ import { listHints } from './growth.ts';
 function expectOneFault(lab: Incident, present: PreparedLabCluster, hasStarted: boolean): void {
   const diagnose = () => ({ diagnosis: undefined, hasStarted, isComplete: true });
   const hints = listHints(lab, present, hasStarted ? diagnose : undefined);
-  const [way, cause] = hints;
+  const [, way, cause] = hints;
   const named = lab.incident.faults.filter((each) => cause?.text.includes(each.hints.at(-1) ?? ''));
   const fault = named[0] ?? expect.unreachable(`no fault is named: ${way?.text}`);
   const passages = hints.map((hint) => listPassagesOf(hint).map(({ page, section }) => `${page.id}#${section.id}`));
 
   expect(named).toHaveLength(1);
-  expect(passages).toEqual([[fault.symptomPassage], [fault.passage]]);
+  expect(passages).toEqual([[fault.symptomPassage], [], [fault.passage]]);
   expect(way?.text).toContain(fault.hints[0]);
 
-  // Without a place, both hints have only the fault's own texts.
+  // Without a place, the hints have only the fault's own texts.
   if (!cause?.text.includes(`${fault.hints.at(-1)} Look at`)) {
     expect(way?.text).toBe(fault.hints.slice(0, -1).join('\n\n'));
     return;

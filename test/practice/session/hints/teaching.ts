@@ -2,11 +2,13 @@
 import { expect } from 'vitest';
 import { readPages } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
+import { WorkBudget } from '#lib/sim/index.ts';
 import { hidesFault } from '#practice/diagnosis/hidden.ts';
 import { findHintSteps } from '#practice/session/hints/choose.ts';
 import { orderHints } from '#practice/session/hints/order.ts';
 import { listPassagesOf } from '#practice/session/hints/text.ts';
 import type { Hint, HintContext } from '#practice/session/hints/types.ts';
+import { maxHintWork } from '#practice/session/review/diagnosis.ts';
 import type { DiagnosedScript } from '../../diagnosis/scripts.ts';
 import { listHints } from './growth.ts';
 
@@ -24,8 +26,8 @@ function listHintsAfterCheck({ diagnosis, work, task, results }: DiagnosedScript
     pages: readPages(),
     words: loadTranslations('en'),
     withState: (use) => use(work.state),
-    loadStart: () => task.start,
-    findStandingChanges: () => undefined,
+    budget: new WorkBudget(maxHintWork),
+    loadWork: () => ({ task, work }),
   };
   return orderHints(context, findHintSteps(context) ?? expect.unreachable()).hints;
 }

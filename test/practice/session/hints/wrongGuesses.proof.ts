@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readIncidentCatalog } from '#app/content/labs.ts';
 import { drawIncident } from '#practice/labs/incidents/draw.ts';
 import { repairedSteps } from '#practice/session/hints/sources/hiddenFault.ts';
+import { defineCase } from '../../../explore/define.ts';
 import { expectMasked } from '../../../masks.ts';
 import {
   brokenState,
@@ -12,7 +13,8 @@ import {
   getFault,
   gradeAfter,
 } from '../../labs/incidents/proof.ts';
-import { Guesser } from './guesser.ts';
+import { fillValues, Guesser } from './guesser.ts';
+import { wrongGuesses } from './guesses.property.ts';
 
 const maxRounds = 5;
 const nightly = { tags: ['nightly'] };
@@ -21,9 +23,7 @@ const nightly = { tags: ['nightly'] };
 function guess(fault: string, script: string): Guesser {
   const lab = createIncidentWith(fault);
   const values = drawValuesOf(getFault(fault));
-  const filled = script
-    .replace(/__([A-Z]+)__/g, (_, name: string) => String(values[name.toLowerCase()]))
-    .replace('REPAIR', () => lab.incident.faults[0]?.repair ?? '');
+  const filled = fillValues(script, values).replace('REPAIR', () => lab.incident.faults[0]?.repair ?? '');
   return new Guesser(lab, filled);
 }
 
@@ -44,11 +44,16 @@ const recreateClaim = `claim=$(kubectl get pvc -n __NS__ -o jsonpath='{.items[-1
 kubectl scale deployment,statefulset --all -n __NS__ --replicas=0; kubectl delete pvc $claim -n __NS__
 printf -- '---\\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s}, spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}}' $claim | kubectl apply -n __NS__ -f -`;
 
-it('undoes a traced value in front of the fault, and keeps the links of its chain', () => {
+// An iptables rule, and a removed probe after the solution has restarted its Deployment.
+defineCase(wrongGuesses, 'easy', 12);
+defineCase(wrongGuesses, 'hard', 107);
+defineCase(wrongGuesses, 'exam', 6);
+
+it('undoes a wrong value in front of the fault', nightly, () => {
   expectMasked(followToTheEnd(guess('database-password', setTargetPort('__FRONT__', 81)))).toMatchSnapshot();
 });
 
-it("traces a guess at the fault's own place, but does not restore the faulty value", () => {
+it("gives a guess at the fault's own place the solution's value, and not the faulty one", () => {
   const catalog = { ...readIncidentCatalog(), faults: ['service-target-port', 'database-password'].map(getFault) };
   const draw = (seed: number) => drawIncident(catalog, { level: 2, seed })?.values ?? {};
   const seed =
@@ -72,7 +77,7 @@ it('names a change that breaks no check only after the open fault', () => {
   expect(guess('cronjob-suspended', script).readHints()).not.toContain('metrics-server');
 });
 
-it('lists two guesses that mask each other, and not the repair of the fault', () => {
+it('undoes two guesses that mask each other, and not the repair of the fault', () => {
   const script = `REPAIR\n${setSelector('__FRONT__')}\n${setSelector('__BACK__')}`;
   expectMasked(followToTheEnd(guess('cronjob-suspended', script))).toMatchSnapshot();
 });
@@ -96,7 +101,7 @@ describe('a right step that shows no gain yet', () => {
     expectMasked(readHints(2, 208357, script)).toMatchSnapshot();
   });
 
-  it('gets its restart, although a guess masks the gain', () => {
+  it('comes after the guess that masks it', nightly, () => {
     const script = `kubectl -n kube-system get cm coredns -o yaml | sed s/cluster.local/cluster.lan/ | kubectl replace -f -
 kubectl -n kube-system rollout restart deploy coredns\n${correctResolver}`;
     expectMasked(readHints(3, 570610, script)).toMatchSnapshot();

@@ -15,10 +15,11 @@ function isUsersCopy({ host, path, original }: OverridingFile, start: ClusterSta
 }
 
 /** Returns undefined if the diagnosis is about the backup, because its repair has been tested against the checks. */
-export function followBackup({ withState, loadStart, diagnosis, words }: HintContext): HintSteps | undefined {
+export function followBackup({ withState, loadWork, diagnosis, words }: HintContext): HintSteps | undefined {
   const files = withState((state) => state.hosts.flatMap(listOverridingFiles));
-  const backup = files.find((file) => isUsersCopy(file, loadStart()));
-  if (!backup || (diagnosis?.subjects.includes(backup.path) && diagnosis.repair.length > 0)) return undefined;
+  const backup = files.find((file) => isUsersCopy(file, loadWork()?.task.start));
+  const tested = diagnosis?.repair.length && !diagnosis.isGuess ? diagnosis.subjects : [];
+  if (!backup || tested.includes(backup.path)) return undefined;
 
   const { host, path, original } = backup;
   const params = { host, backup: asCode(path, 200), original: asCode(original, 200) };

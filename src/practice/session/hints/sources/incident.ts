@@ -1,119 +1,50 @@
-// The hints of an incident. They follow one fault at a time, also if a workaround hides it.
-import { openClusterCopy } from '#cluster/fork.ts';
-import { Cluster } from '#cluster/index.ts';
+// The hints of an incident, in one order: the diagnosis, an open fault, the user's needless changes, and the failed check.
+
 import { workHostOf } from '#cluster/state.ts';
-import { findHiddenFault, findOpenFault } from '../../../diagnosis/incidentHints.ts';
+import { runCancelable } from '#lib/sim/index.ts';
+import { selectOpenFault } from '../../../diagnosis/incident/openFault.ts';
+import { findStandingChanges } from '../../../diagnosis/incident/standingChanges.ts';
 import { formatPhrases } from '../../../diagnosis/phrases.ts';
+import type { Diagnosis } from '../../../diagnosis/types.ts';
 import { tryRepair } from '../../../diagnosis/why/failure.ts';
-import type { Translations } from '../../../i18n/index.ts';
-import type { CheckResult, IncidentPlan, PlannedFault } from '../../../labs/index.ts';
-import { createLabWorld } from '../../../runner/world.ts';
-import { type ChainHints, describeChain } from '../chain.ts';
-import { type HintChain, recall, searchChain, searchState } from '../searches.ts';
-import { offerRepairOf } from '../solution.ts';
-import { escapeText, fence, joinParagraphs } from '../text.ts';
+import { isSymptomAspect } from '../../../labs/incidents/health/examination.ts';
+import type { CheckResult, PlannedFault } from '../../../labs/index.ts';
+import type { Cause } from '../../../why/types.ts';
+import { guardSearch } from '../../review/diagnosis.ts';
+import { describeChain, findChainHints } from '../chain.ts';
+import { recall, searchChain, searchState } from '../searches.ts';
+import { describeDifference, escapeText, joinParagraphs } from '../text.ts';
 import type { Hint, HintContext, HintSteps, TaskContext } from '../types.ts';
+import { describeCause, describeFault } from './fault.ts';
 import { repairedSteps } from './hiddenFault.ts';
+import { followOwnWork } from './ownWork.ts';
 import { describeRequirement, findFirstFailure } from './task.ts';
 
 const revertibleAspects = ['safeguards', 'permissions', 'workarounds'];
 
-/** `way` leads to the fault. By default, the cause is only its written text. */
-function followFault(
-  { lab }: TaskContext,
-  fault: PlannedFault,
-  key: string,
-  way: Hint[],
-  cause = fault.hints.at(-1) ?? '',
-): HintSteps {
-  return {
-    key,
-    way: way.map((hint) => ({ ...hint, topic: 'where', ids: [`${key} way`] })),
-    cause: { topic: 'cause', text: cause, ids: [`${key} cause`] },
-    solution: offerRepairOf(lab, fault),
-    fault,
-  };
-}
-
-/** The first link may only repeat the task, so the way also has the advice for the fault's layer. */
-function followChain(context: HintContext, { key, way, brief }: ChainHints, fault: PlannedFault): HintSteps {
-  const { hints } = fault;
-  // Without an error, the first link may already be the faulty setting.
-  const lead = brief.error ? [brief.symptom, hints[0], brief.error] : hints.slice(0, -1);
-  // The written text describes the fault as it was at the start.
-  const cause = joinParagraphs([context.hasStarted && brief.cause, `${hints.at(-1)} ${brief.place}`]);
-
-  return followFault(context, fault, key, [{ ...way, text: joinParagraphs(lead) }], cause);
-}
-
-/** Without a chain, no place is known. The command that shows the faulty setting takes its part. */
-function followWrittenFault(context: TaskContext, fault: PlannedFault, words: Translations | undefined): HintSteps {
-  const { hints, evidence } = fault;
-  const place = words && !evidence.isError ? [words.format('why.hints.setting'), fence(evidence.run.trim())] : [];
-  const way = { text: joinParagraphs(hints.slice(0, -1)) };
-
-  return followFault(context, fault, `fault ${fault.id}`, [way], joinParagraphs([hints.at(-1), ...place]));
-}
-
-/** For an incident whose chain reaches no cause. */
-export function followOpenFault(context: TaskContext, plan: IncidentPlan, words?: Translations): HintSteps | undefined {
-  const fault = searchState(context, 'open fault', (state) =>
-    findOpenFault(new Cluster(state, false), plan, workHostOf(state).name),
-  );
-  return fault && followWrittenFault(context, fault, words);
-}
-
-function followFailure(context: HintContext, { faults }: IncidentPlan, chain: HintChain): HintSteps {
-  const { words, hasStarted } = context;
-  const { fault, isFromSurvey } = chain;
-  const base = context.withState(workHostOf).name;
-  const mayEndElsewhere = faults.length > 1 || (hasStarted && isFromSurvey);
-  const trial =
-    fault && mayEndElsewhere ? searchState(context, 'repair', (state) => tryRepair(state, chain, fault)) : undefined;
-
-  if (trial?.obstacle) {
-    const { key, cause } = describeChain({ steps: [], cause: trial.obstacle }, base, words);
-    return { key, way: [], cause, fault: {} };
-  }
-  if (fault && trial?.isReached === false) return followWrittenFault(context, fault, words);
-
-  const hints = describeChain(chain, base, words);
-  const { key, way, cause } = hints;
-  return fault ? followChain(context, hints, fault) : { key, way: way ? [way] : [], cause, fault: {} };
-}
-
-/** A workaround can hide the evidence of a fault until the next reboot, so only its cause still applies. */
-function followReboot(context: TaskContext, plan: IncidentPlan): HintSteps | undefined {
-  if (!context.results.some(({ findings }) => findings.some(({ slip }) => slip === 'reboot'))) return undefined;
-
-  const fault = searchState(context, 'reboot', (state) => {
-    const copy = openClusterCopy(state);
-    const world = createLabWorld(copy);
-    for (const { name } of state.hosts) world.reboot(name);
-    return findOpenFault(copy, plan, workHostOf(state).name);
+function searchOpenFault(context: TaskContext & Partial<HintContext>): PlannedFault | undefined {
+  const { lab, results, opened, budget, hasStarted, loadWork } = context;
+  const id = recall(context, 'open fault', () => {
+    // This takes the cluster's lock too.
+    const recorded = hasStarted ? loadWork?.() : undefined;
+    const search = { lab, results, budget, recorded, before: opened.before };
+    return context.withState((state) => runCancelable(() => selectOpenFault({ ...search, state })?.id));
   });
-  return fault && followFault(context, fault, `reboot ${fault.id}`, []);
+  return lab.incident?.faults.find((fault) => fault.id === id);
 }
 
-function advise(context: HintContext, failed: CheckResult, message: string): Hint[] {
-  const requirement = describeRequirement(context, failed);
-  return [{ ...requirement, text: `${requirement.text} ${context.words.format(message)}` }];
+/** For work that is not followed. */
+export function followWrittenFault(context: TaskContext): HintSteps {
+  const fault = searchOpenFault(context);
+  return fault ? describeFault(context, fault) : repairedSteps;
 }
 
-/** The evidence of a fault behind a workaround is gone, so the failed check leads to it. */
-function followWorkaround(context: HintContext, failed: CheckResult): HintSteps | undefined {
-  const { lab, opened } = context;
-  const hidden = searchState(context, `hidden ${failed.id}`, (state) =>
-    findHiddenFault(state, lab, opened.before, failed),
-  );
-  return (
-    hidden && followFault(context, hidden, `workaround ${hidden.id}`, advise(context, failed, 'why.hints.workaround'))
-  );
-}
-
-/** If no commands undo the changes, the hints go on with `rest`. */
-function followStandingChanges(context: HintContext, rest: () => HintSteps): HintSteps {
-  const standing = recall(context, 'standing changes', context.findStandingChanges);
+/** Lists the user's needless changes. If no commands undo them, the hints go on with `rest`. */
+function followStandingChanges(context: HintContext, rest: () => HintSteps, obstacle?: Cause): HintSteps {
+  const standing = recall(context, 'standing changes', () => {
+    const recorded = context.hasStarted && context.loadWork();
+    return recorded ? guardSearch(() => findStandingChanges(recorded, obstacle)) : undefined;
+  });
   if (!standing) return rest();
 
   const { key, what, repair } = standing;
@@ -124,33 +55,89 @@ function followStandingChanges(context: HintContext, rest: () => HintSteps): Hin
   return { ...steps, key, differs, cause: steps.cause && { ...steps.cause, ids: [`${key} what`] } };
 }
 
-function followFailedCheck(context: HintContext, { faults }: IncidentPlan, failed: CheckResult): HintSteps {
+/** The chain from the fault's symptom can end at another fault, or at a change of the user's. */
+function followSymptom(context: HintContext, fault: PlannedFault): HintSteps {
+  const { lab, words, hasStarted, budget } = context;
+  const chain = searchChain(context, fault);
+  const base = context.withState(workHostOf).name;
+  const mayEndElsewhere = hasStarted || lab.incident?.faults[1] !== undefined;
+  const { isReached, obstacle } =
+    chain && mayEndElsewhere
+      ? searchState(context, 'repair', (state) =>
+          budget.isSpent ? { isReached: false, obstacle: undefined } : tryRepair(state, chain, fault),
+        )
+      : { isReached: true, obstacle: undefined };
+  if (!obstacle)
+    return describeFault(context, fault, chain && isReached ? describeChain(chain, base, words) : undefined);
+
+  const { key, cause } = describeChain({ steps: [], cause: obstacle }, base, words);
+  return followStandingChanges(context, () => ({ key, way: [], cause, fault: {} }), obstacle);
+}
+
+function advise(context: HintContext, failed: CheckResult, message: string): Hint[] {
+  const requirement = describeRequirement(context, failed);
+  return [{ ...requirement, text: `${requirement.text} ${context.words.format(message)}` }];
+}
+
+/** A workaround has removed the symptom, perhaps only until the next reboot, so the failed check leads to the fault. */
+function followFault(context: HintContext, fault: PlannedFault): HintSteps {
+  const failed = findFirstFailure(context);
+  if (!failed || context.results.some(({ id, findings }) => isSymptomAspect(id) && findings.length > 0))
+    return followSymptom(context, fault);
+
+  return failed.findings.some(({ slip }) => slip === 'reboot')
+    ? describeCause(context, fault, `reboot ${fault.id}`, [])
+    : describeCause(context, fault, `workaround ${fault.id}`, advise(context, failed, 'why.hints.workaround'));
+}
+
+function followFailedCheck(context: HintContext, failed: CheckResult): HintSteps {
+  const chain = findChainHints(context);
+  if (chain) return { key: chain.key, way: chain.way ? [chain.way] : [], cause: chain.cause, fault: {} };
+
   const cause = { text: context.words.format('diagnosis.hint.sideEffects') };
   if (!revertibleAspects.includes(failed.id))
     return { key: `check ${failed.id}`, way: context.isChecked ? [] : [describeRequirement(context, failed)], cause };
 
   // No repair brings back what a workaround has removed. With several faults, it is not known which one that hides.
-  const [only, other] = faults;
+  const [only, other] = context.lab.incident?.faults ?? [];
   const key = `restore ${failed.id}`;
   const way = advise(context, failed, 'why.hints.restore');
-  return only && !other ? followFault(context, only, key, way) : { key, way, cause };
+  return only && !other ? describeCause(context, only, key, way) : { key, way, cause };
 }
 
-/** The list of the user's changes is the last resort, or else a scratch object would displace a better hint. */
-export function followIncident(context: HintContext, plan: IncidentPlan): HintSteps {
+/** A diagnosis without a repair must not displace the hints that lead on, so the first of those begins with it. */
+function addDiagnosis({ words, opened }: HintContext, steps: HintSteps, diagnosis: Diagnosis | undefined): HintSteps {
+  if (!diagnosis || opened.diagnosisShown === diagnosis.key) return steps;
+
+  const [first, ...others] = steps.way;
+  const text = describeDifference(diagnosis, words);
+  if (!first) return { ...steps, differs: steps.differs ?? text };
+
+  const ids = [...(first.ids ?? []), `${diagnosis.key} what`];
+  return { ...steps, way: [{ ...first, text: joinParagraphs([text, first.text]), ids }, ...others] };
+}
+
+export function followIncident(context: HintContext): HintSteps {
   const { results, words } = context;
+  const diagnosis = context.diagnosis?.isHidden ? undefined : context.diagnosis;
   // A distraction is still unhealthy in a solved incident.
   if (results.length > 0 && results.every(({ passed }) => passed)) return repairedSteps;
 
-  const chain = searchChain(context);
-  if (chain?.fault) return followFailure(context, plan, chain);
-  if (chain) return followStandingChanges(context, () => followFailure(context, plan, chain));
+  if (diagnosis?.repair.length) {
+    const { key, repair, isGuess } = diagnosis;
+    return isGuess
+      ? { key, way: [], differs: describeDifference(diagnosis, words), repair }
+      : followOwnWork(context, diagnosis);
+  }
 
-  const visible = followOpenFault(context, plan, words) ?? followReboot(context, plan);
+  const fault = searchOpenFault(context);
+  if (fault) return addDiagnosis(context, followFault(context, fault), diagnosis);
+
   const failed = findFirstFailure(context);
-  if (visible || !failed) return visible ?? repairedSteps;
-
-  return (
-    followWorkaround(context, failed) ?? followStandingChanges(context, () => followFailedCheck(context, plan, failed))
+  if (!failed) return repairedSteps;
+  return addDiagnosis(
+    context,
+    followStandingChanges(context, () => followFailedCheck(context, failed)),
+    diagnosis,
   );
 }

@@ -5,6 +5,7 @@ import { formatPhrase } from '../../../diagnosis/phrases.ts';
 import type { Diagnosis, KnowledgeGap } from '../../../diagnosis/types.ts';
 import { isCrossed, type Lab } from '../../../labs/index.ts';
 import { findChainHints } from '../chain.ts';
+import { offerStepOf } from '../solution.ts';
 import { describeDifference, describePlace, escapeText, identifyText, joinParagraphs } from '../text.ts';
 import type { Hint, HintContext, HintSteps } from '../types.ts';
 import { listOwnHints } from './task.ts';
@@ -66,11 +67,12 @@ function listWay(context: HintContext, diagnosis: Diagnosis, own: Hint[], ofChai
 
 /** Returns the reason of the check that the repair is for, unless the diagnosis has a rule, or only a place is wrong. */
 function findCheckRule({ lab, results }: HintContext, { what, concept, slip, gap }: Diagnosis): string | undefined {
-  const hasRule = concept !== undefined || what.some(({ key }) => key.startsWith('lesson.'));
+  // A gap has the reason if that is about its field.
+  const hasRule = (concept ?? gap) !== undefined || what.some(({ key }) => key.startsWith('lesson.'));
   // The reason of a check can lead to a hidden fault. Those of an incident are the same for all faults.
   if (hasRule || (slip && slip.kind !== 'value') || (hidesFault(lab) && !lab.incident)) return undefined;
 
-  const id = slip?.check ?? gap?.check;
+  const id = slip?.check;
   const [check, other] = results.filter((result) => (id === undefined ? isCrossed(result) : result.id === id));
   return other ? undefined : check?.why;
 }
@@ -99,6 +101,7 @@ export function followOwnWork(context: HintContext, diagnosis: Diagnosis): HintS
       hasNews(diagnosis) || own.length === 0 || gap ? describeDifference({ ...diagnosis, what }, words) : undefined,
     cause: text ? { text, ...(gap && !chain && { ids }) } : undefined,
     repair,
+    solution: diagnosis.solutionLine === undefined ? undefined : offerStepOf(lab, diagnosis.solutionLine),
     rule: way.length === 0 && !text ? findCheckRule(context, diagnosis) : undefined,
     passage: way.length === 0 ? gap?.passage : undefined,
     // The chain of a traced value ends at the user's own change, and not at the task's fault.

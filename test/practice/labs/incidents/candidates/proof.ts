@@ -4,6 +4,7 @@
 import { copyClusterState } from '#cluster/copy.ts';
 import { Cluster, type ClusterState } from '#cluster/index.ts';
 import type { Json } from '#lib/json.ts';
+import { findOpenFault } from '#practice/diagnosis/incident/evidence.ts';
 import type { CandidateKind, CandidateVerdict, Fault } from '#practice/labs/incidents/types.ts';
 import type { PlaceholderValues } from '#practice/labs/index.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
@@ -50,16 +51,21 @@ function proposeRepairs({ healthy, broken }: FaultSetup): CandidateRepair[] {
   );
 }
 
-export const listWrongCandidates = (setup: FaultSetup): string[] =>
+const listCandidates = (setup: FaultSetup, verdict: keyof CandidateVerdict): string[] =>
   proposeRepairs(setup)
-    .filter(({ kind }) => (setup.fault.candidates[kind] ?? verdictsByKind[kind])?.wrong)
+    .filter(({ kind }) => (setup.fault.candidates[kind] ?? verdictsByKind[kind])?.[verdict])
     .map(({ script }) => script);
+
+export const listWrongCandidates = (setup: FaultSetup): string[] => listCandidates(setup, 'wrong');
+
+/** They are right only if they remove the symptom. */
+export const listRightCandidates = (setup: FaultSetup): string[] => listCandidates(setup, 'right');
 
 /** Returns undefined if the symptom remains. Most candidates are ruled out by the ticket's commands, without grading. */
 function gradeCandidate(
   { fault, lab, values, broken }: FaultSetup,
   { script }: CandidateRepair,
-): ReturnType<typeof grade> | undefined {
+): (ReturnType<typeof grade> & { keepsEvidence: boolean }) | undefined {
   const cluster = new Cluster(copyClusterState(broken), false);
   runScript(cluster, script);
   cluster.advance(cluster.now + settleMs);
@@ -68,7 +74,9 @@ function gradeCandidate(
     return undefined;
   const result = grade(lab, cluster);
   const isUnsolved = listGoals(lab).some(({ id }) => result.findings.some((finding) => finding.startsWith(`${id}: `)));
-  return isUnsolved ? undefined : result;
+  if (isUnsolved) return undefined;
+
+  return { ...result, keepsEvidence: result.points === 100 && findOpenFault(cluster, lab.incident) !== undefined };
 }
 
 /** Returns the problems that were found. */
@@ -86,6 +94,9 @@ export function proveCandidates(setup: FaultSetup): string[] {
       const expected = verdict ? `is ${verdict.right ? 'right' : 'wrong'}` : 'has no verdict';
       return [`${kind} ${expected}, and scores ${points}:\n${[...findings, script].join('\n')}`];
     }),
+    ...effective.flatMap(({ kind, script, keepsEvidence }) =>
+      keepsEvidence ? `the evidence outlives the right repair ${kind}:\n${script}` : [],
+    ),
     ...unused.map((kind) => `${kind} has a verdict, but no such candidate removes the symptom`),
   ];
 }
