@@ -8,22 +8,26 @@ import { packCluster, unpackCluster } from '../store/pack.ts';
 
 /** Reading the progress or the exam takes a lock, which the app must never wait for, so the app sends both. */
 export interface PreparationMessage {
+  kind: 'preparation';
   item: UpcomingItem;
   progress: UserProgress;
   exam: RunningExam | undefined;
 }
 
 interface ReviewMessage extends Omit<ReviewJob, 'snapshot'> {
+  kind: 'review';
   eventCount: number;
   /** The packed cluster of an attempt in progress. */
   live: readonly string[] | undefined;
 }
 
 interface TickMessage extends Omit<TickJob, 'state'> {
+  kind: 'tick';
   state: readonly string[];
 }
 
-export interface HelpMessage extends Omit<HelpJob, 'state'> {
+interface HelpMessage extends Omit<HelpJob, 'state'> {
+  kind: 'help';
   state: readonly string[];
 }
 
@@ -37,16 +41,17 @@ export interface JobReply {
   renewAfter?: number;
 }
 
-export const encodeTickJob = (job: TickJob): TickMessage => ({ ...job, state: packCluster(job.state) });
+export const encodeTickJob = (job: TickJob): TickMessage => ({ ...job, kind: 'tick', state: packCluster(job.state) });
 
 export const decodeTickJob = (job: TickMessage): TickJob => ({ ...job, state: unpackCluster(job.state) });
 
-export const encodeHelpJob = (job: HelpJob): HelpMessage => ({ ...job, state: packCluster(job.state) });
+export const encodeHelpJob = (job: HelpJob): HelpMessage => ({ ...job, kind: 'help', state: packCluster(job.state) });
 
 export const decodeHelpJob = (job: HelpMessage): HelpJob => ({ ...job, state: unpackCluster(job.state) });
 
 export const encodeReviewJob = ({ snapshot: { eventCount, live }, ...job }: ReviewJob): ReviewMessage => ({
   ...job,
+  kind: 'review',
   eventCount,
   live: live && packCluster(live),
 });

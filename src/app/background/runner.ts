@@ -41,12 +41,13 @@ function lowerPriority({ pid }: ChildProcess): void {
 export class BackgroundRunner {
   private child: ChildProcess | undefined;
   private running: QueuedJob | undefined;
-  private reviewJobs: QueuedJob[] = [];
+  /** The results of these belong to the open screen, so they precede the preparations. */
+  private jobs: QueuedJob[] = [];
   private preparations: QueuedJob[] = [];
   /** The monotonic time at which each requested item is due again. Infinity while it is being prepared. */
   private renewals = new Map<string, number>();
-  /** Ticks have a process of their own, because a preparation or a diagnosis can take seconds. */
-  private tickRunner: BackgroundRunner | undefined;
+  /** Ticks and requested help have a process of their own, because a preparation can take seconds. */
+  private urgentRunner: BackgroundRunner | undefined;
   private idleTimer: NodeJS.Timeout | undefined;
   /** Set while there is no process, because the last one was idle. */
   private isResting = false;
@@ -76,7 +77,7 @@ export class BackgroundRunner {
       .map(([key, item]) => ({
         createMessage: () => {
           this.renewals.set(key, Number.POSITIVE_INFINITY);
-          return { item, progress: store.readProgress(), exam: store.readExam() };
+          return { kind: 'preparation', item, progress: store.readProgress(), exam: store.readExam() };
         },
         finish: ({ renewAfter = renewalDelay.max }) => {
           this.renewals.set(key, monotonicNow() + Math.min(Math.max(renewAfter, renewalDelay.min), renewalDelay.max));
@@ -85,10 +86,10 @@ export class BackgroundRunner {
     if (this.preparations.length > 0) this.scheduleNext();
   }
 
-  /** The result belongs to the open screen, so this precedes the preparations. It never settles after `stop`. */
+  /** It never settles after `stop`. */
   runReviewJob(job: ReviewJob): Promise<ReviewJobResult> {
     return new Promise((resolve, reject) => {
-      this.reviewJobs.push({
+      this.jobs.push({
         createMessage: () => encodeReviewJob(job),
         finish: ({ result }) => (result ? resolve(result) : reject(new Error('the background job failed'))),
       });
@@ -97,24 +98,24 @@ export class BackgroundRunner {
   }
 
   /** Serializes the cluster at once. Precedes all other jobs. The result is undefined if the job is obsolete or has failed. */
-  runHelpJob(job: HelpJob): Promise<PreparedHelp | undefined> {
+  runHelpJob(job: HelpJob, isUrgent: boolean): Promise<PreparedHelp | undefined> {
+    const runner = isUrgent ? this.openUrgentRunner() : this;
     const message = encodeHelpJob(job);
     return new Promise((resolve) => {
-      this.reviewJobs.unshift({ createMessage: () => message, finish: ({ help }) => resolve(help) });
-      this.scheduleNext();
+      runner.jobs.unshift({ createMessage: () => message, finish: ({ help }) => resolve(help) });
+      runner.scheduleNext();
     });
   }
 
   /** Serializes the cluster at once. The result is empty if the job has failed. */
   runTickJob(job: TickJob): Promise<TickJobResult> {
-    this.tickRunner ??= new BackgroundRunner(this.store, this.program, true);
-    const { tickRunner } = this;
+    const runner = this.openUrgentRunner();
     const message = encodeTickJob(job);
     if (job.goal === 'score') this.lastTick = message;
 
     return new Promise((resolve) => {
-      tickRunner.reviewJobs.push({ createMessage: () => message, finish: ({ result = {} }) => resolve(result) });
-      tickRunner.scheduleNext();
+      runner.jobs.push({ createMessage: () => message, finish: ({ result = {} }) => resolve(result) });
+      runner.scheduleNext();
     });
   }
 
@@ -123,25 +124,30 @@ export class BackgroundRunner {
    * Repeating the last grade loads the code that the next one needs.
    */
   wake(hasTicks: boolean): void {
-    const { tickRunner, lastTick } = this;
+    const { urgentRunner, lastTick } = this;
     if (this.isResting && !this.isStopped) {
       this.startProcess();
       this.scheduleNext();
     }
-    if (!hasTicks || !lastTick || !tickRunner?.isResting) return;
+    if (!hasTicks || !lastTick || !urgentRunner?.isResting) return;
 
-    tickRunner.isResting = false;
-    tickRunner.reviewJobs.push({ createMessage: () => lastTick, finish: () => {} });
-    tickRunner.scheduleNext();
+    urgentRunner.isResting = false;
+    urgentRunner.jobs.push({ createMessage: () => lastTick, finish: () => {} });
+    urgentRunner.scheduleNext();
   }
 
   /** Kills the process, which is safe at any moment because it only replaces cache files atomically. */
   readonly stop = (): void => {
     this.isStopped = true;
     this.running = undefined;
-    this.tickRunner?.stop();
+    this.urgentRunner?.stop();
     this.kill();
   };
+
+  private openUrgentRunner(): BackgroundRunner {
+    this.urgentRunner ??= new BackgroundRunner(this.store, this.program, true);
+    return this.urgentRunner;
+  }
 
   private kill(): void {
     process.off('exit', this.stop);
@@ -165,7 +171,7 @@ export class BackgroundRunner {
 
   private startNext(): void {
     if (this.running || this.isStopped) return;
-    this.running = this.reviewJobs.shift() ?? this.preparations.shift();
+    this.running = this.jobs.shift() ?? this.preparations.shift();
     if (!this.running) {
       if (this.child) this.idleTimer ??= setTimeout(() => this.rest(), maxIdleTime).unref();
       return;

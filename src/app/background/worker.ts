@@ -34,9 +34,9 @@ const withSentProgress = (store: SessionStore, { progress, exam }: PreparationMe
 });
 
 function runJob(store: SessionStore, message: JobMessage): JobReply {
-  if ('goal' in message) return { result: runTickJob(store, decodeTickJob(message)) };
-  if ('version' in message) return { help: runHelpJob(store, decodeHelpJob(message)) };
-  if (!('item' in message)) return { result: runReviewJob(store, decodeReviewJob(message)) };
+  if (message.kind === 'tick') return { result: runTickJob(store, decodeTickJob(message)) };
+  if (message.kind === 'help') return { help: runHelpJob(store, decodeHelpJob(message)) };
+  if (message.kind === 'review') return { result: runReviewJob(store, decodeReviewJob(message)) };
   store.prepareSandbox?.();
   const renewAfter = prepareUpcomingItem(withSentProgress(store, message), message.item);
   return { result: {}, ...(Number.isFinite(renewAfter) && { renewAfter }) };
@@ -44,7 +44,7 @@ function runJob(store: SessionStore, message: JobMessage): JobReply {
 
 /** Returns a function that reports whether the user has changed the work for which help is being prepared. */
 function watchForObsolescence(store: SessionStore, message: JobMessage): () => boolean {
-  if (!('version' in message)) return () => false;
+  if (message.kind !== 'help') return () => false;
   const ticks = new AttemptTicks(store, message.attempt, message.lab);
   return () => ticks.readChanges()?.version !== message.version;
 }

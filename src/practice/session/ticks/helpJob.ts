@@ -15,6 +15,7 @@ export function runHelpJob(store: SessionStore, job: HelpJob): PreparedHelp {
   return runCancelable(() => {
     const budget = new WorkBudget(maxHintWork);
     const saved = job.diagnosis ?? previewDiagnosis(store, attempt, results);
+    if (!job.needsSearches) return { diagnosis: saved };
 
     const { diagnosis, hasStarted } = saved;
     const searches = {};

@@ -17,10 +17,12 @@ export interface HelpJob {
   results: readonly CheckResult[];
   /** Set if only the searches are out of date. */
   diagnosis?: SavedDiagnosis | undefined;
+  /** A check needs only the diagnosis. */
+  needsSearches: boolean;
 }
 
 /** Plain JSON. */
 export interface PreparedHelp {
   diagnosis: SavedDiagnosis;
-  searches: HintSearches;
+  searches?: HintSearches;
 }

@@ -1,11 +1,13 @@
 // The session's part in grading a lab while the user works: it reports changes, creates jobs, and records the solve.
 import type { Instant } from '#lib/sim/index.ts';
 import type { Diagnosis } from '../../diagnosis/types.ts';
-import type { Lab, LabScore } from '../../labs/index.ts';
+import type { CheckResult, Lab, LabScore } from '../../labs/index.ts';
 import type { Opened } from '../../progress/index.ts';
 import type { AttemptEvent, SavedDiagnosis } from '../../review/record.ts';
+import { buildTimeline } from '../../review/timeline.ts';
 import { recordCheck } from '../labs/grading.ts';
 import { recordScore } from '../labs/results.ts';
+import { identifyWork } from '../review/diagnosis.ts';
 import type { SessionStore } from '../sessionStore.ts';
 import { summarizeChanges, type WorkChanges } from './changes.ts';
 import type { HelpJob } from './helpTypes.ts';
@@ -65,7 +67,7 @@ export class AttemptTicks {
 
   /** Like `sendJob`. Returns undefined if the work no longer has the version of the results. */
   sendHelpJob<Result>(
-    about: Pick<HelpJob, 'version' | 'results' | 'diagnosis'>,
+    about: Pick<HelpJob, 'version' | 'results' | 'diagnosis' | 'needsSearches'>,
     send: (job: HelpJob) => Result,
   ): Result | undefined {
     const { store, lab } = this;
@@ -76,6 +78,18 @@ export class AttemptTicks {
         ? send({ ...about, attempt, lab, state, eventCount: this.journal?.events?.length ?? 0 })
         : undefined;
     });
+  }
+
+  /** Returns the key that a diagnosis of the present work with these results has. */
+  identifyWork(results: readonly CheckResult[]): string | undefined {
+    const events = this.readChanges() && this.journal?.events;
+    return (
+      events &&
+      identifyWork(
+        buildTimeline(events, () => true),
+        results,
+      )
+    );
   }
 
   /** Call when the user asks for help. A diagnosis for another state is ignored when it is read. */

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
-import { decodeTickJob, encodeTickJob } from '#app/background/messages.ts';
+import { decodeHelpJob, decodeTickJob, encodeHelpJob, encodeTickJob } from '#app/background/messages.ts';
 import { createAppEnvironment } from '#app/cli/commands/app.ts';
 import { createProgram } from '#app/cli/program.ts';
 import { type LabLease, openLab } from '#app/cluster/index.ts';
@@ -18,6 +18,7 @@ import { workHostOf } from '#cluster/state.ts';
 import { timeShiftSavedCluster } from '#cluster/timeShift.ts';
 import { givenFilesOf, type Lab, type LabSnapshot } from '#practice/labs/index.ts';
 import { Session, type SessionStore, scoreLab } from '#practice/session/index.ts';
+import { runHelpJob } from '#practice/session/ticks/helpJob.ts';
 import { runTickJob } from '#practice/session/ticks/job.ts';
 import { EndlessWait } from '#practice/terminal/scripts/driver.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
@@ -75,7 +76,7 @@ export class Computer {
     vi.setSystemTime(Date.now() + seconds * 1000);
   }
 
-  /** The ticks are graded in this process. No diagnosis ever arrives, as on a slow computer. */
+  /** The ticks and the help are computed in this process. No result of a review ever arrives, as on a slow computer. */
   async openApp(): Promise<string> {
     const deps = createAppEnvironment('en', createStore);
     deps.setIdle(true);
@@ -98,7 +99,8 @@ export class Computer {
         stop() {},
         wake: () => {},
         runReviewJob: () => new Promise(() => {}),
-        runHelpJob: async () => undefined,
+        runHelpJob: (job) =>
+          track(() => throughJson(runHelpJob(this.store, decodeHelpJob(throughJson(encodeHelpJob(job)))))),
         runTickJob: async (job) =>
           job.goal === 'recovery' ? {} : runTickJob(this.store, decodeTickJob(throughJson(encodeTickJob(job)))),
       },

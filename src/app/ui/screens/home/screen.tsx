@@ -157,7 +157,7 @@ export function homeScreen(app: App): AppScreen {
   };
   const screen: AppScreen = {
     view: () => <Home content={content} />,
-    shown: () => completeInBackground(app, app.session.reviews.openPendingDiagnoses(), screen, refresh),
+    shown: () => completeInBackground(app, app.session.reviews.openPendingDiagnoses(), { screen, onAccepted: refresh }),
     examChanged: () => app.navigate('home'),
   };
   return screen;

@@ -2,12 +2,15 @@
 
 import { useRef } from 'react';
 import { joinLines } from '#lib/strings.ts';
-import { type LabScore, taskHosts } from '#practice/labs/index.ts';
+import { type Lab, type LabScore, taskHosts } from '#practice/labs/index.ts';
 import type { RequestTrace } from '#practice/live/trace/index.ts';
+import type { KnownHelp } from '#practice/session/hints/choose.ts';
 import { formatHint } from '#practice/session/hints/text.ts';
 import { canMoveOn, type OpenLab, type RevealedHint, rulesOf } from '#practice/session/index.ts';
+import type { ReviewJob, ReviewJobResult } from '#practice/session/review/index.ts';
 import type { ItemMark } from '#practice/session/ticks/marks.ts';
 import type { GradedWork } from '#practice/session/ticks/outdated.ts';
+import { LiveWork, type LiveWorkDeps } from '../../../session/liveWork.ts';
 import type { LabCommandResult } from '../../appDeps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
@@ -33,8 +36,6 @@ import { useSession } from '../work/useSession.ts';
 import type { LabCommands } from './commands.ts';
 import { disputeAction } from './dispute.ts';
 import { checkHelp, hintHelp } from './help.ts';
-import { HelpPreparer } from './helpPreparer.ts';
-import { LiveGrader } from './liveGrader.ts';
 import { TaskObjects } from './objects.tsx';
 import { type LabOutcome, showLabResult } from './result.ts';
 import { revealSolutionStep, solutionAction } from './solution.ts';
@@ -53,8 +54,7 @@ interface LabContext {
   panes: Panes;
   /** Of the last check. */
   outcome: { current: LabOutcome | undefined };
-  grader: LiveGrader;
-  preparer: HelpPreparer;
+  grader: LiveWork;
   /** Of the latest command, unless its picture would give the fault away. */
   request: RequestTrace | undefined;
 }
@@ -116,33 +116,39 @@ function showCheck(context: LabContext, graded: GradedWork, wasSolved: boolean):
   const open = app.session.opened();
   const isNew = passed && (!wasSolved || grader.unseenSolve) && rulesOf(open).saves !== 'nothing';
   const changes = isNew ? app.session.progress.changesOf({ kind: 'lab', id: open.lab.id }) : undefined;
+  // A diagnosis that is already known must be saved before the outcome looks for it.
+  const help = grader.requestDiagnosis(graded.score);
   const outcome = keepOutcome(context, graded, { open, changes, isTest: false });
 
   panes.showHelp(passed ? undefined : checkHelp(app, outcome));
   if (passed) {
     grader.unseenSolve = undefined;
     showResult(context, outcome);
-  } else completeInBackground(app, outcome.diagnosis);
+    return;
+  }
+
+  const runJob = async (job: ReviewJob): Promise<ReviewJobResult> =>
+    (await help) ?? app.deps.background.runReviewJob(job);
+  completeInBackground(app, outcome.diagnosis, { runJob });
 }
 
-function check(context: LabContext): LabScore {
+function check(context: LabContext, known = context.grader.findCurrentScore()): LabScore {
   const { session } = context.app;
   const wasSolved = session.opened().solved;
-  const graded = context.grader.adopt((known) => session.check(known));
-  context.preparer.adopt();
+  const graded = context.grader.adopt(() => session.check(known));
 
   showCheck(context, graded, wasSolved);
   return graded.score;
 }
 
 /** Checks the work first, unless there is a result that still applies. */
-function openResult(context: LabContext): void {
+function openResult(context: LabContext, known?: LabScore): void {
   const { grader, outcome } = context;
   const last = outcome.current;
 
   if (grader.unseenSolve) showCheck(context, { score: grader.unseenSolve, changes: undefined }, true);
   else if (last && (last.isTest || last.score.passed || last.readCurrent())) showResult(context, last);
-  else if (!check(context).passed) showResult(context, outcome.current as LabOutcome);
+  else if (!check(context, known).passed) showResult(context, outcome.current as LabOutcome);
 }
 
 function submit(context: LabContext): LabScore {
@@ -159,8 +165,8 @@ function submit(context: LabContext): LabScore {
   return graded.score;
 }
 
-function hint({ app, panes, grader, preparer }: LabContext): RevealedHint {
-  const revealed = app.session.hint(app.deps.translations, preparer.adopt());
+function hint({ app, panes, grader }: LabContext, known: KnownHelp | undefined): RevealedHint {
+  const revealed = app.session.hint(app.deps.translations, known);
   const open = app.session.opened();
   const help = hintHelp(app, revealed, revealed.checks ? open.hintsShown.slice(0, -1) : []);
 
@@ -168,21 +174,17 @@ function hint({ app, panes, grader, preparer }: LabContext): RevealedHint {
   return revealed;
 }
 
-function runWhenGraded(context: LabContext, run: () => void): void {
-  const grade = context.grader.requestGrade();
-  const jobs = grade && context.grader.keepGradeDuring(grade);
-  runWhenPrepared(context, { title: 'actions.lab.check.label', message: 'lab.checking', jobs, run });
+function runWhenGraded(context: LabContext, run: (known: LabScore | undefined) => void): void {
+  const known = context.grader.requestGrade();
+  runWhenPrepared(context, { title: 'actions.lab.check.label', message: 'lab.checking', known, run });
 }
 
 function requestHint(context: LabContext): void {
-  const { grader, preparer } = context;
-  const help = grader.requestGrade()?.then(() => preparer.findRunningJob()) ?? preparer.findRunningJob();
-  const jobs = help && grader.keepGradeDuring(help);
   runWhenPrepared(context, {
     title: 'actions.lab.hint.label',
     message: 'lab.findingHint',
-    jobs,
-    run: () => hint(context),
+    known: context.grader.requestHints(),
+    run: (known) => hint(context, known),
   });
 }
 
@@ -202,7 +204,7 @@ function listLabActions(context: LabContext): Action[] {
   const { app, open, panes, outcome, grader } = context;
   const { lab } = open;
   const solved = open.solved && grader.latest?.score.passed !== false;
-  const grade = (): void => runWhenGraded(context, () => check(context));
+  const grade = (): void => runWhenGraded(context, (known) => check(context, known));
   const onEnter = solved && { keys: ['enter'], isMain: true };
   const goOn: Action[] = canMoveOn(open)
     ? [
@@ -230,7 +232,7 @@ function listLabActions(context: LabContext): Action[] {
       name: 'lab.result',
       key: 'result',
       isUnlisted: !open.solved,
-      run: () => runWhenGraded(context, () => openResult(context)),
+      run: () => runWhenGraded(context, (known) => openResult(context, known)),
       ...(grader.unseenSolve && onEnter),
     },
     ...goOn,
@@ -260,7 +262,7 @@ function listCommands(context: LabContext, task: TaskText): LabCommands {
     check: inMode('practice', (isBrief) => report(check(context), isBrief)),
     submit: inMode('test', (isBrief) => report(submit(context), isBrief)),
     hint: inMode('practice', (isTerminal) => {
-      const revealed = hint(context);
+      const revealed = hint(context, context.grader.readHints());
       const title = formatHintTitle(revealed.number, revealed.of, app.deps.translations, revealed.topic);
       const text = formatHint(revealed, app.deps.translations);
       return { status: 0, stdout: `${title}\n${isTerminal ? '' : `${text.trimEnd()}\n`}` };
@@ -288,12 +290,12 @@ function listCommands(context: LabContext, task: TaskText): LabCommands {
 
 const moveOn = (app: App, open: OpenLab): void => nextRowAfter(app, open).run();
 
-interface LabScreenProps extends Pick<LabContext, 'grader' | 'preparer'> {
+interface LabScreenProps extends Pick<LabContext, 'grader'> {
   initial: OpenLab;
   terminals: WorkTerminals;
 }
 
-function LabScreen({ initial, terminals, grader, preparer }: LabScreenProps) {
+function LabScreen({ initial, terminals, grader }: LabScreenProps) {
   const app = useApp();
   const [open, readAt] = useSession(initial, (session) =>
     [session.current()].find((one) => one?.lab.id === initial.lab.id),
@@ -305,7 +307,7 @@ function LabScreen({ initial, terminals, grader, preparer }: LabScreenProps) {
   const request = hidesConnection(open) ? undefined : terminals.requests?.latest;
   const viewLive = (rows: number) =>
     request ? <ConnectionPicture request={request} rows={rows} /> : <TaskObjects lab={initial.lab} rows={rows} />;
-  const context = { app, open, panes, outcome, grader, preparer, request };
+  const context = { app, open, panes, outcome, grader, request };
   const { marks, bar, status } = useTicks(context, outcome.current);
   const task = describeTask(app, open, marks);
   const clock = (): string => formatClock(app, open, readAt);
@@ -335,6 +337,25 @@ function LabScreen({ initial, terminals, grader, preparer }: LabScreenProps) {
   );
 }
 
+function followWork(app: App, lab: Lab): LiveWork {
+  const { deps } = app;
+  const onPass = (isNew: boolean): void => {
+    // The user may have left right after the last command, and Home has loaded its progress by then.
+    const { scope, menu, question } = app.input;
+    if (isNew && scope.section === 'home' && !menu && !question) app.navigate('home');
+    app.sessionChanged();
+  };
+  const jobs: LiveWorkDeps = {
+    now: () => deps.now(),
+    catchUp: () => deps.catchUp(),
+    runTickJob: (job) => deps.background.runTickJob(job),
+    runHelpJob: (job, isUrgent) => deps.background.runHelpJob(job, isUrgent),
+    onChange: () => app.changed(),
+    onPass,
+  };
+  return new LiveWork(jobs, lab, app.session.reviews.openTicks(lab));
+}
+
 /** The screen for the open lab. Starts the lab's timer. */
 export function labScreen(app: App): AppScreen {
   const { session } = app;
@@ -345,18 +366,13 @@ export function labScreen(app: App): AppScreen {
 
   const terminals = openTerminals(app);
   const attempt = session.reviews.findCurrent();
-  const grader = new LiveGrader(app, open.lab, session.reviews.openTicks(open.lab), () => {
-    // The user may have left right after the last command, and Home has loaded its progress by then.
-    const { scope, menu, question } = app.input;
-    if (scope.section === 'home' && !menu && !question) app.navigate('home');
-  });
-  const preparer = new HelpPreparer(app, grader);
+  const grader = followWork(app, open.lab);
   let seconds = 0;
   return {
     shown: () => grader.poll(),
     tick() {
       grader.poll();
-      preparer.poll();
+      grader.prepareHelp();
       seconds += 1;
       if (terminals.tabs.current.isBusy && terminals.requests?.poll()) app.changed();
       if (seconds % timerInterval === 0) app.sessionChanged();
@@ -365,7 +381,7 @@ export function labScreen(app: App): AppScreen {
     requests: terminals.requests,
     isOfLab: true,
     liveTask: open.lab,
-    view: () => <LabScreen initial={open} terminals={terminals} grader={grader} preparer={preparer} />,
+    view: () => <LabScreen initial={open} terminals={terminals} grader={grader} />,
     listPages() {
       const current = session.current();
       return current && (rulesOf(current).isGraded || current.keepsSecret) ? [] : session.pages.forTask(open.lab);

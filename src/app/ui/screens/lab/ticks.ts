@@ -5,15 +5,15 @@ import { type CheckDiagnosis, type OpenLab, type RevealedHint, rulesOf } from '#
 import type { StagedResult } from '#practice/session/review/index.ts';
 import { failsOnlyConstraints, type ItemMark, listItemMarks } from '#practice/session/ticks/marks.ts';
 import { type GradedWork, isHintOutdated, updateCheck } from '#practice/session/ticks/outdated.ts';
+import type { LiveWork } from '../../../session/liveWork.ts';
 import type { App } from '../../context.ts';
 import { type MarkName, renderMark, renderSegments } from '../../text/glyphs.ts';
 import type { Panes } from '../work/panes.ts';
 import type { ShownCheck } from './help.ts';
-import type { LiveGrader } from './liveGrader.ts';
 
 /** Returns a function that reads what is still true of a check. An outdated check does not come back. */
 export function followCheck(
-  grader: LiveGrader,
+  grader: LiveWork,
   shown: GradedWork,
   staged: StagedResult<CheckDiagnosis>,
 ): () => LabScore | undefined {
@@ -25,7 +25,7 @@ export function followCheck(
 }
 
 /** Returns a function that reports whether the hint is outdated. */
-export function followHint(grader: LiveGrader, { keepsSecret }: OpenLab, hint: RevealedHint): () => boolean {
+export function followHint(grader: LiveWork, { keepsSecret }: OpenLab, hint: RevealedHint): () => boolean {
   const about = { hint, diagnosis: grader.ticks?.readDiagnosis(), keepsSecret: keepsSecret === true };
   const version = grader.ticks?.readChanges()?.version;
   let shown = grader.latest;
@@ -39,7 +39,7 @@ export function followHint(grader: LiveGrader, { keepsSecret }: OpenLab, hint: R
   };
 }
 
-function formatStatus(app: App, { solved, lab }: OpenLab, { latest, isRecovering }: LiveGrader): string {
+function formatStatus(app: App, { solved, lab }: OpenLab, { latest, isRecovering }: LiveWork): string {
   const format = (mark: MarkName, name: string): string =>
     `${renderMark(mark, app.theme)} ${app.theme.strong(app.translate(`lab.status.${name}`))}`;
 
@@ -76,7 +76,7 @@ interface Ticks {
 
 /** Also closes the help that is outdated. `check` is the user's last one. */
 export function useTicks(
-  { app, open, panes, grader }: { app: App; open: OpenLab; panes: Panes; grader: LiveGrader },
+  { app, open, panes, grader }: { app: App; open: OpenLab; panes: Panes; grader: LiveWork },
   check: ShownCheck | undefined,
 ): Ticks {
   const { start, latest } = grader;

@@ -1,14 +1,16 @@
 // Completes a review or a diagnosis while the user already reads it.
-import type { ReviewJobResult, StagedResult } from '#practice/session/review/index.ts';
+import type { ReviewJob, ReviewJobResult, StagedResult } from '#practice/session/review/index.ts';
 import type { App } from '../../context.ts';
 
+interface CompletionOptions {
+  screen?: App['screen'];
+  onAccepted?: () => void;
+  runJob?: (job: ReviewJob) => Promise<ReviewJobResult>;
+}
+
 /** Redraws after each job, and stops when the user leaves the current screen, unless that is the open task. */
-export function completeInBackground(
-  app: App,
-  staged: StagedResult<unknown>,
-  screen = app.screen,
-  onAccepted?: () => void,
-): void {
+export function completeInBackground(app: App, staged: StagedResult<unknown>, options: CompletionOptions = {}): void {
+  const { screen = app.screen, onAccepted, runJob = (job) => app.deps.background.runReviewJob(job) } = options;
   const isOpen = (): boolean => screen === app.screen || screen === app.working?.screen;
   const job = staged.nextJob();
   if (!job) return;
@@ -20,11 +22,11 @@ export function completeInBackground(
     staged.accept(job, result);
     app.changed();
     onAccepted?.();
-    if (isOpen()) completeInBackground(app, staged, screen, onAccepted);
+    if (isOpen()) completeInBackground(app, staged, { ...options, screen });
   };
   // A job that fails in the background runs again here, where its error is reported.
   const runHere = (): void => {
     if (isOpen()) app.busy('', () => accept(staged.run(job)));
   };
-  app.deps.background.runReviewJob(job).then(accept, runHere);
+  runJob(job).then(accept, runHere);
 }
