@@ -92,8 +92,9 @@ function! s:ListExamples()
   return map(range(len(l:fences) / 2), 'l:fences[2 * v:val : 2 * v:val + 1]')
 endfunction
 
+" A block of plain text, such as a diagram, is no example.
 function! s:NextExample()
-  let l:all = s:ListExamples()
+  let l:all = filter(s:ListExamples(), 'getline(v:val[0]) !=# "${fence}text"')
   let l:next = filter(copy(l:all), 'v:val[0] > line(".")') + l:all
   if !empty(l:next)
     execute 'normal! ' . l:next[0][0] . 'Gzt'

@@ -173,12 +173,13 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     await see('F8 or :Docs');
     child.write('\x1b[19~');
     await see('For this task');
-    child.write('/network-policies\r\r');
+    child.write('/persistent-volumes\r\r');
     await see('Tab Next example');
-    child.write('/^kind: NetworkPolicy\r\r:wq\r');
+    // The page starts with a diagram, which Tab passes.
+    child.write('\t\r:wq\r');
     await see('base:~$');
     child.write('head -n 2 x\r');
-    await see('x\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\n');
+    await see('x\napiVersion: v1\nkind: PersistentVolume\n');
   });
 
   it('restores the terminal on SIGTERM', async () => {
