@@ -447,6 +447,18 @@ it.each([
   expect((await openHome(student, columns, rows)).frame()).toMatchSnapshot();
 });
 
+it('gives tomorrow the minutes that the next morning has, also if its list is longer than the day', async () => {
+  const student = new Student();
+  student.progress.setGoal({ experience: 'new', minutes: 10 });
+  student.study(1);
+  for (const item of student.progress.plan().items) student.complete(item);
+  const { frame } = await openHome(student, 80, 24);
+  const evening = /Tomorrow ─.* (\d+) min/.exec(frame())?.[1];
+
+  student.sleep();
+  expect([evening, student.progress.plan().minutesLeft]).toEqual(['10', 10]);
+});
+
 it('starts the placement test after one question, and warns if that discards a lab', async () => {
   const student = new Student();
   student.progress.setGoal({ experience: 'some' });

@@ -67,7 +67,7 @@ function listFocusActions(focus: HomeFocus, setFocus: (focus: HomeFocus) => void
 
 /** The main skills of the items that are still to do, in their order. */
 const listPlannedSkills = ({ plan, tomorrow, snapshot }: HomeContent): string[] =>
-  (tomorrow ?? plan.items.filter(isToDo)).flatMap((item) => snapshot.listSkillsOf(item).slice(0, 1));
+  (tomorrow?.items ?? plan.items.filter(isToDo)).flatMap((item) => snapshot.listSkillsOf(item).slice(0, 1));
 
 function Home({ content }: { content: HomeContent }) {
   const app = useApp();
@@ -135,13 +135,15 @@ function describeDayEnd({ items }: StudyPlan, snapshot: ProgressSnapshot): HomeC
   };
 }
 
+const emptyDay = { items: [], minutesLeft: 0 };
+
 export function homeScreen(app: App): AppScreen {
   const { progress } = app.session;
   if (progress.isNewUser) return firstStartScreen(app);
 
   const snapshot = progress.snapshot();
   const plan = readToday(app, snapshot.plan());
-  const tomorrow = plan.items.some(isLeft) ? undefined : plan.daysLeft === 0 ? [] : progress.tomorrow().items;
+  const tomorrow = plan.items.some(isLeft) ? undefined : plan.daysLeft === 0 ? emptyDay : progress.tomorrow();
   const showsGains = plan.items.length > 0 && (tomorrow !== undefined || isDayEnding(plan));
   const content = {
     plan,

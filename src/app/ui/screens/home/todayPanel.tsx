@@ -1,6 +1,6 @@
 // The list of the day: what is done, and what is left to do. Once nothing is left, it is tomorrow's list.
 import { useMemo, useState } from 'react';
-import { type PlanItem, type StudyPlan, targetOf } from '#practice/progress/study/index.ts';
+import type { PlanItem, StudyPlan } from '#practice/progress/study/index.ts';
 import { isAttemptAt, type ProgressSnapshot } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import { useApp } from '../../frame/hooks.ts';
@@ -17,16 +17,13 @@ import { isDone, isToDo, isUnsolved } from './today.ts';
 export interface DayList {
   plan: StudyPlan;
   /** Set once today's list is done. */
-  tomorrow: readonly PlanItem[] | undefined;
+  tomorrow: Pick<StudyPlan, 'items' | 'minutesLeft'> | undefined;
   rows: readonly HomeRow[];
   /** Shown above the rows while they fit. They cannot be selected. */
   finished: readonly HomeRow[];
   selected: HomeRow | undefined;
   select(row: HomeRow): void;
 }
-
-const sumTargets = (items: readonly PlanItem[]): number =>
-  items.reduce((sum, item) => sum + (item.optional ? 0 : targetOf(item)), 0);
 
 const createNewDateRow = (app: App): HomeRow => ({
   kind: app.translate('home.kinds.exam'),
@@ -53,7 +50,7 @@ export function useDayList(
     const exam = app.session.exam.view()?.exam;
     const isOpen = (item: PlanItem): boolean =>
       exam ? item.id === exam : current !== undefined && isAttemptAt(current, item);
-    const listed = tomorrow ?? [...plan.items.filter(isToDo), ...plan.items.filter(canContinue)];
+    const listed = tomorrow?.items ?? [...plan.items.filter(isToDo), ...plan.items.filter(canContinue)];
     // A test that was left open on an earlier day stands for today's draw of the same task.
     const isRedrawn = (item: PlanItem): boolean =>
       item.kind === 'test' && current?.kind === 'test' && toItemRow(app, item).title === open?.title;
@@ -86,7 +83,7 @@ export function useDayList(
 
 /** Counts the finished items unless all of them are shown. */
 function formatNote(app: App, { plan, tomorrow }: DayList, shownCount: number): string {
-  if (tomorrow) return formatMinutes(app, sumTargets(tomorrow));
+  if (tomorrow) return formatMinutes(app, tomorrow.minutesLeft);
   const { length: count } = plan.items.filter(isDone);
   const done = count > shownCount ? `${app.translate('home.done', { count })} · ` : '';
   return app.theme.quiet(done + formatTimeLeft(app, plan, 'home.toGo'));
