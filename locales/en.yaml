@@ -443,6 +443,11 @@ course:
   testDue: test due
   testOn: test {weekday}
   more: '{count} more: {titles}'
+  end:
+    verdict: You have finished the course
+    learned: Your skills
+    levels: '{proven} proven, {practiced} practiced, {learned} learned'
+    outlook: From now on, Today has tests, labs on your weakest skills, and timed exams. Your estimate appears once each domain has a test.
 
 # The questions of the first start.
 firstStart:

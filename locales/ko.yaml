@@ -395,6 +395,11 @@ course:
   testDue: 테스트 차례
   testOn: '{weekday}요일 테스트'
   more: '{count}개 더: {titles}'
+  end:
+    verdict: 학습 과정을 모두 마쳤습니다
+    learned: 지금까지 배운 역량
+    levels: '입증함 {proven}개, 연습함 {practiced}개, 배움 {learned}개'
+    outlook: 이제 오늘 할 일에는 테스트, 취약한 역량의 랩, 시간제한 시험이 나옵니다. 모든 영역의 테스트를 보면 예상 점수가 표시됩니다.
 
 firstStart:
   intro: CKA(Certified Kubernetes Administrator) 시험을 연습하세요.

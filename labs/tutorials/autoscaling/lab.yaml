@@ -8,35 +8,33 @@ kubernetes: current
 skills: [autoscaling, resources, resource-usage]
 drills: [dr-top-sort, dr-autoscale, dr-quota, dr-set-resources]
 lab: gen-workloads/autoscale
+test: [gen-workloads/autoscale]
+testChoices: [cpu, request, scaleDown-window]
+movedSteps: {nodes: pods}
 cleanup:
   - kubectl delete namespace surge --ignore-not-found --wait=false
 steps:
-  - id: nodes
-    title: Measure the nodes
+  - id: pods
+    title: Measure the usage
     text: >-
-      The add-on metrics-server collects the current CPU and memory usage from each kubelet. `kubectl top` prints it.
+      The add-on metrics-server collects the current CPU and memory usage. Print it with `kubectl top nodes`. `kubectl
+      top pod` also accepts `-n`, `-A`, `-l`, and `--sort-by=cpu` or `--sort-by=memory`. Find the Pod in `kube-system`
+      that uses the most memory.
     given: [tutorial/surge.yaml]
     prepare: [kubectl apply -f tutorial/surge.yaml]
-    solution: kubectl top nodes
-    output: ['^node01 +\d+m ']
-    explanation: >-
-      CPU is in millicores (`1000m` is one CPU), and memory is in mebibytes (`Mi`). These are measurements. The requests
-      that `kubectl describe node` shows are reservations, which can be much higher or lower.
-  - id: pods
-    title: Measure the Pods
-    text: >-
-      `kubectl top pod` accepts `-n`, `-A`, and `-l`, and also `--sort-by=cpu` or `--sort-by=memory`. Find the Pod in
-      `kube-system` that uses the most memory.
     hints:
       - Combine `-n kube-system` with `--sort-by=memory`.
-    solution: kubectl top pod -n kube-system --sort-by=memory
+    solution: |-
+      kubectl top nodes
+      kubectl top pod -n kube-system --sort-by=memory
     wrong:
       unsorted: kubectl top pods -n kube-system
     output: ['(?:MEMORY\(bytes\) *\n|(?<![\s\S]))(kube-system +)?kube-apiserver-controlplane +\d+m ']
     explanation: >-
-      The highest usage is first: the API server. `--containers` shows each container separately. To save only the name,
-      add `--no-headers`, keep the first line with `| head -1`, and keep its first column with `| awk '{print $1}' >
-      FILE`. With `-A`, the name is in the second column.
+      The highest usage is first: the API server. These are measurements, not requests, and `1000m` is one CPU.
+      `--containers` shows each container separately. To save only the name, add `--no-headers`, keep the first line
+      with `| head -1`, and keep its first column with `| awk '{print $1}' > FILE`. With `-A`, the name is in the second
+      column.
   - id: autoscale
     title: Create an autoscaler
     text: >-
@@ -154,7 +152,35 @@ steps:
           - {that: object.spec.replicas == 1, expect: shrunk}
     explanation: >-
       The HPA waited 5 minutes, so that a short pause in the load does not remove Pods. This is the stabilization
-      window. To change it, edit the HPA and set `spec.behavior.scaleDown.stabilizationWindowSeconds`.
+      window.
+  - id: window
+    title: Shorten the stabilization window
+    text: >-
+      `kubectl autoscale` has no flag for the window. Edit the HPA `render` in `surge`, and set
+      `spec.behavior.scaleDown.stabilizationWindowSeconds` to 60.
+    hints:
+      - >-
+        Run `kubectl edit hpa render -n surge`. Below `spec:`, add one line for each of the three fields, each indented
+        by two more spaces.
+    solution: kubectl edit hpa render -n surge
+    edit: |2-
+       spec:
+      +  behavior:
+      +    scaleDown:
+      +      stabilizationWindowSeconds: 60
+    wrong:
+      scale-up: >-
+        kubectl patch hpa render -n surge -p '{"spec": {"behavior": {"scaleUp": {"stabilizationWindowSeconds": 60}}}}'
+    checks:
+      - kind: object
+        resource: horizontalpodautoscalers.autoscaling
+        namespace: surge
+        name: render
+        conditions:
+          - {that: 'object.spec.?behavior.?scaleDown.?stabilizationWindowSeconds.orValue(300) == 60', expect: window}
+    explanation: >-
+      The HPA now removes Pods after one minute of low usage. `scaleUp` has the same field, whose default is 0. The API
+      server has filled in the rest of `behavior`, which limits how many Pods are added or removed at a time.
   - id: quota
     title: Limit a namespace
     text: >-
@@ -264,3 +290,4 @@ expectations:
   defaults: LimitRange defaults in surge
   scaler: one HPA for thumbs, with 2 to 5 replicas and a CPU target of 80%
   base: the resources of thumbs make 80% equal to 40m
+  window: HPA render with a window of 60 seconds for scaling down

@@ -9,11 +9,14 @@ skills: [configmaps, secrets]
 terms: [Base64, ConfigMap, Secret]
 drills: [dr-cm-literal, dr-secret-generic, dr-secret-decode, dr-set-env-from-cm, dr-rollout-restart]
 lab: gen-workloads/configmap
+test: [gen-workloads/config-file]
+testChoices: [tls, cache, backend, immutable-afterward]
+movedSteps: {variables: references}
 cleanup:
-  - kubectl delete deployment portal --ignore-not-found --wait=false
+  - kubectl delete deployment portal kiosk --ignore-not-found --wait=false
   - kubectl delete pod db-client reporter --ignore-not-found --wait=false
-  - kubectl delete configmap portal-settings --ignore-not-found
-  - kubectl delete secret db-login portal-api --ignore-not-found
+  - kubectl delete configmap portal-settings kiosk --ignore-not-found
+  - kubectl delete secret db-login portal-api kiosk-tls --ignore-not-found
 steps:
   - id: configmap
     title: Create a ConfigMap
@@ -143,27 +146,18 @@ steps:
       encryption. Anyone who has permission to read a Secret can read its values.
   - id: references
     title: Variables in a manifest
-    text: A manifest can take all keys of a ConfigMap or Secret as variables, or a single key. Read this example.
-    given: [tutorial/reporter.yaml]
-    solution: cat tutorial/reporter.yaml
-    output: ['secretKeyRef:']
-    explanation: >-
-      `envFrom` creates one variable for each key, with the name of the key. An `env` entry with `valueFrom` takes one
-      key, and can give it another name. For the other kind of object, write `secretRef` or `configMapKeyRef`.
-  - id: variables
-    title: Check both variables
     text: >-
-      Create the Pod `reporter` from `tutorial/reporter.yaml`, and wait a few seconds for it to start. Then print both of
-      its variables with one `printenv`.
-    hints:
-      - Apply `tutorial/reporter.yaml`. The variables are `COLOR` and `DB_PASSWORD`.
+      A manifest can take all keys of a ConfigMap or Secret as variables, or a single key. Read and apply this example,
+      wait a few seconds, and print its variables.
+    given: [tutorial/reporter.yaml]
     solution: |-
+      cat tutorial/reporter.yaml
       kubectl apply -f tutorial/reporter.yaml
       kubectl exec reporter -- printenv COLOR DB_PASSWORD
     output: ['^(COLOR=)?green$', '^(DB_PASSWORD=)?tulip42$']
     explanation: >-
-      The manifest never names `COLOR`, which came with `envFrom`. The kubelet decoded the password, and passed it under
-      the name that the `env` entry gives it.
+      `envFrom` created one variable for each key, here `COLOR`. An `env` entry with `valueFrom` takes one key, and can
+      give it another name. For the other kind of object, write `secretRef` or `configMapKeyRef`.
   - id: manifest
     title: Files instead of variables
     text: A ConfigMap or Secret can also appear in a container as files. This requires a manifest. Read this example.
@@ -199,6 +193,46 @@ steps:
       Each key became a file that contains the decoded value. Unlike environment variables, these files are updated
       without a restart, about a minute after you change the Secret or ConfigMap. `defaultMode: 0400`, next to
       `secretName`, sets the files' permissions, and `readOnly: true`, next to `mountPath`, makes a mount read-only.
+  - id: file
+    title: Change a configuration file
+    text: >-
+      The ConfigMap `kiosk` holds the configuration file of NGINX. Its directive (setting) `ssl_protocols` lists the
+      accepted versions of TLS, the encryption of HTTPS. Keep only `TLSv1.3`, and add `immutable: true` below `kind`.
+      Then restart the Deployment, and connect with at most TLS 1.2.
+    given: [tutorial/kiosk.yaml]
+    prepare:
+      - kubectl delete configmap/kiosk secret/kiosk-tls --ignore-not-found
+      - >-
+        ssh base 'su - candidate -c "cd tutorial && openssl req -x509 -newkey rsa:2048 -nodes -days 365 -subj /CN=kiosk
+        -keyout kiosk.key -out kiosk.crt && kubectl create secret tls kiosk-tls -n default --cert=kiosk.crt --key=kiosk.key"'
+      - kubectl apply -f tutorial/kiosk.yaml
+    solution: |-
+      kubectl edit cm kiosk
+      kubectl rollout restart deployment kiosk
+      kubectl exec deploy/kiosk -- curl -k --tls-max 1.2 https://localhost
+    edit: |2-
+      -      ssl_protocols TLSv1.2 TLSv1.3;
+      +      ssl_protocols TLSv1.3;
+      @@
+       kind: ConfigMap
+      +immutable: true
+    wrong:
+      not-restarted: |-
+        kubectl get cm kiosk -o yaml | sed 's/TLSv1.2 //; $a immutable: true' | kubectl replace -f -
+        kubectl exec deploy/kiosk -- curl -k --tls-max 1.2 https://localhost
+    output: ['alert protocol version']
+    checks:
+      - kind: object
+        resource: configmaps
+        namespace: default
+        name: kiosk
+        conditions:
+          - {that: 'object.data["default.conf"].matches("ssl_protocols +TLSv1[.]3 *;")', expect: protocols}
+          - {that: 'object.?immutable.orValue(false)', expect: immutable}
+    explanation: >-
+      The connection failed, as intended. NGINX reads its file only at startup, so it needed the restart. `-k` accepts
+      any certificate, and `--tlsv1.3` would connect. The data of an immutable ConfigMap cannot be changed, so in a
+      task, set that field last. To correct one, save it to a file, edit that, and use `kubectl replace --force -f`.
   - id: challenge
     title: 'Your turn: pass a Secret to an application'
     text: >-
@@ -259,3 +293,5 @@ expectations:
   client: Pod db-client exists
   token: Secret portal-api with TOKEN=abc123
   reference: TOKEN from the Secret in Deployment portal
+  protocols: ssl_protocols in ConfigMap kiosk lists only TLSv1.3
+  immutable: ConfigMap kiosk is immutable

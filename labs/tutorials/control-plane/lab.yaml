@@ -9,6 +9,7 @@ profile: standard
 skills: [scheduler-controllers, etcd, static-pods]
 drills: [dr-ps-flag, dr-crictl-sandbox]
 lab: ts-scheduler-image
+test: [incident/scheduler-kubeconfig, incident/controller-manager-missing]
 prepare:
   - kubectl create deployment hello --image=nginx --replicas=2
 steps:

@@ -9,6 +9,8 @@ profile: standard
 skills: [crds, api-discovery]
 drills: [dr-explain-field, dr-explain-recursive, dr-explain-values]
 lab: gen-packaging/operator
+test: [gen-packaging/discovery]
+testChoices: [crds, explain, field]
 steps:
   - id: resources
     title: List the resource types

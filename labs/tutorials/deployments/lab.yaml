@@ -9,6 +9,8 @@ skills: [deployments, rollouts, probes]
 terms: [Pod template, Probe, Revision, Rollout]
 drills: [dr-create-deploy, dr-scale, dr-set-image, dr-edit-readiness-probe, dr-generate-readiness-probe]
 lab: gen-workloads/rollback
+test: [gen-workloads/update]
+testChoices: [surge, spec.replicas, spec.minReadySeconds, spec.revisionHistoryLimit]
 cleanup:
   - kubectl delete deployment catalog checkout --ignore-not-found --wait=false
   - kubectl delete pod warmup --ignore-not-found --wait=false
@@ -215,6 +217,9 @@ steps:
       - Run `kubectl edit deployment catalog`. The field is in `spec.strategy.rollingUpdate`.
     solution: kubectl edit deployment catalog
     edit: |2-
+         strategy:
+           rollingUpdate:
+             maxSurge: 25%
       -      maxUnavailable: 25%
       +      maxUnavailable: 0
     wrong:

@@ -9,6 +9,8 @@ skills: [manifests]
 terms: [Manifest]
 drills: [dr-vim-delete-to-end, dr-vim-copy-lines, dr-edit-indent, dr-edit-missing-space]
 lab: gen-workloads/create-deployment
+test: [gen-workloads/create-deployment]
+testChoices: [variable, spec.minReadySeconds, spec.revisionHistoryLimit]
 cleanup:
   - kubectl delete pod sketch poster --ignore-not-found --wait=false
   - kubectl delete deployment mural --ignore-not-found --wait=false

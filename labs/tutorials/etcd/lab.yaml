@@ -9,6 +9,8 @@ profile: ha
 skills: [etcd-backup, high-availability, etcd]
 drills: [dr-etcd-save, dr-etcd-keys, dr-etcd-member, dr-etcd-restore]
 lab: gen-cluster/etcd-backup
+test: [gen-cluster/etcd-backup]
+testChoices: [keys, revision]
 prepare:
   - kubectl create configmap orders --from-literal=count=42
   - kubectl label configmap orders source=shop

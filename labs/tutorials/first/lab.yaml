@@ -10,6 +10,8 @@ terms: [API server, Cluster, Container, Control plane, Controller, Cordon, Daemo
   Endpoint, etcd, Evict, Image, kubectl, Kubelet, Label, Node, Object, Pod, Replica, ReplicaSet, Scheduler, Service]
 drills: [dr-create-deploy, dr-cordon-drain, dr-uncordon]
 lab: gen-cluster/drain
+test: [gen-cluster/drain]
+testChoices: [cordoned, local-data]
 # These steps are now in the tutorial control-plane.
 movedSteps: {keys: service, copy: service, overtake: service, refused: service, elect: service, restore: service, rules: tidy}
 cleanup:
@@ -23,11 +25,10 @@ reset:
 steps:
   - id: ask
     title: Create a Deployment
-    live: components
+    live: architecture
     text: >-
-      Kubernetes runs applications in containers, on computers called nodes. A container starts from an image, a
-      packaged application such as the nginx web server. You declare the desired state with the command `kubectl`.
-      Create a Deployment named hello, which runs 2 replicas (copies) of nginx.
+      Kubernetes runs applications for you, and you control it with the command `kubectl`. Create a Deployment named
+      hello, which runs 2 replicas (copies) of the web server nginx.
     solution: kubectl create deployment hello --image=nginx --replicas=2
     remove: kubectl delete deployment hello
     eventually: [ready]
@@ -58,9 +59,8 @@ steps:
         conditions:
           - {that: 'replicas(object).ready == 2', expect: ready}
     explanation: >-
-      The API server stored your Deployment in its database, etcd. The Live panel shows what followed, in order.
-      Controllers created a ReplicaSet, which maintains the number of replicas, and 2 Pods. A Pod is one running
-      replica. The scheduler chose a node for each Pod. The kubelet, the agent on that node, started it.
+      The API server stored your Deployment in its database, etcd. Controllers created a Pod for each replica. The
+      scheduler chose a node (a computer) for each Pod, and the kubelet, the agent on that node, started it.
   - id: list
     title: List the Pods
     live: components
@@ -71,8 +71,8 @@ steps:
     solution: kubectl get pods -l app=hello
     output: ['^hello-\S+ +\d/1 ']
     explanation: >-
-      Each row is one Pod. Its name is the name of the Deployment with a random suffix. `Running` means that its
-      container has started. Add `-o wide` to see the node of each Pod.
+      Each row is one Pod, named after the Deployment. `Running` means that its container has started. A container is a
+      running copy of an image, a packaged application such as nginx. Add `-o wide` to see the node of each Pod.
   - id: replace
     title: Delete the Pods
     live: components
@@ -102,8 +102,8 @@ steps:
         conditions:
           - {that: 'size(objects) > 0 && objects.all(p, owners.all(s, p.metadata.creationTimestamp > s.metadata.creationTimestamp))', expect: younger}
     explanation: >-
-      Both Pods were deleted and immediately replaced. The desired state is still 2 replicas. A controller continuously
-      compares the desired state with the current state, and creates any missing Pods.
+      Both Pods were deleted and immediately replaced. The Deployment has a ReplicaSet, which records the desired state:
+      2 replicas. A controller continuously compares this with the current state, and creates any missing Pods.
   - id: cordon
     title: Cordon a node
     live: components

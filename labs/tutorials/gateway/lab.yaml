@@ -9,31 +9,23 @@ profile: gw
 skills: [gateways, http-routes]
 drills: [dr-gateway-address, dr-route-weights, dr-route-not-accepted, dr-curl-resolve]
 lab: gen-routing/create-httproute
+test: [gen-routing/migrate]
+testChoices: [prefix, exact, tls, delete]
+movedSteps: {class: gateway}
 prepare:
   - kubectl apply -f tutorial/backends.yaml
   - >-
     ssh base 'su - candidate -c "openssl req -x509 -newkey rsa:2048 -nodes -days 365 -subj /CN=app.example -addext subjectAltName=DNS:app.example -keyout tls.key -out tls.crt"'
   - settle
 steps:
-  - id: class
-    title: Three kinds instead of one
-    text: >-
-      The Gateway API is the successor of Ingress. It is an add-on, which this temporary cluster has. A GatewayClass
-      names an installed controller. List the GatewayClasses.
-    hints:
-      - Use `kubectl get` with the type `gatewayclass`.
-    solution: kubectl get gatewayclass
-    output: ['(^|/|[Nn]ame: +)edge\b']
-    explanation: >-
-      The class is `edge`. The work of an Ingress is divided between two more kinds. A Gateway defines the ports and
-      certificates, and usually belongs to the administrator. An HTTPRoute defines the routing rules of one application.
-    diagram: |
-      GatewayClass <── Gateway <── HTTPRoute ──> Service
   - id: gateway
     title: Create a Gateway
-    text: kubectl cannot generate these kinds, so you always write a manifest.
+    text: >-
+      The Gateway API, an add-on that this temporary cluster has, is the successor of Ingress. A GatewayClass names an
+      installed controller, and a Gateway opens its ports. kubectl cannot generate these kinds, so you write manifests.
     given: [tutorial/gateway.yaml]
     solution: |-
+      kubectl get gatewayclass
       cat tutorial/gateway.yaml
       kubectl apply -f tutorial/gateway.yaml
     skip: 30
@@ -49,6 +41,9 @@ steps:
     explanation: >-
       `gatewayClassName` selects the controller, which started a proxy for this Gateway. Each entry of `listeners` has a
       name, a protocol, and a port. With the optional field `hostname`, a listener accepts only requests for that host.
+      The routing rules of each application go into a third kind, the HTTPRoute.
+    diagram: |
+      GatewayClass <── Gateway <── HTTPRoute ──> Service
   - id: address
     title: Find its address
     text: Here, each Gateway has its own address. Find the address of `public`.
@@ -255,58 +250,83 @@ steps:
       Each host of an Ingress becomes an HTTPRoute, and each path a rule. A `tls` entry becomes an HTTPS listener, as in
       the previous step. Test the new route before you delete an Ingress that serves clients.
   - id: challenge
-    title: 'Your turn: add a route'
+    title: 'Your turn: add a Gateway and a route'
     text: >-
-      Create an HTTPRoute named `portal` on the Gateway `public`, for the host `portal.example` only. Route `/today` and
-      all paths below it to the Service `news`, and all other paths to `blue`.
+      Create a second Gateway, `staff`, with one HTTP listener on port 80. Attach an HTTPRoute named `portal` to it, for
+      the host `portal.example` only. Route only `/today` and the paths below it, to the Service `news`. Start from an
+      example: search Docs or kubernetes.io for `gateway api`.
     challenge: true
-    given: [tutorial/app-route.yaml]
+    prepare:
+      - ssh base 'rm -f /home/candidate/tutorial/{gateway,gateway-tls,app-route,docs-route,portal}.yaml'
+    hints:
+      - >-
+        On kubernetes.io, the sections are "Gateway" and "HTTPRoute". Paste both examples into a new file, with `---`
+        between them. Use the class of this cluster, and delete any `namespace` and listener `hostname`.
     solution: |-
-      cp tutorial/app-route.yaml portal.yaml
-      vim portal.yaml
-      kubectl apply -f portal.yaml
+      vim tutorial/portal.yaml
+      kubectl apply -f tutorial/portal.yaml
     edit: |2-
-      -metadata: {name: app}
+      +apiVersion: gateway.networking.k8s.io/v1
+      +kind: Gateway
+      +metadata: {name: staff}
+      +spec:
+      +  gatewayClassName: edge
+      +  listeners:
+      +    - {name: http, protocol: HTTP, port: 80}
+      +---
+      +apiVersion: gateway.networking.k8s.io/v1
+      +kind: HTTPRoute
       +metadata: {name: portal}
-      @@
-      -  hostnames: [app.example]
+      +spec:
+      +  parentRefs: [{name: staff}]
       +  hostnames: [portal.example]
-      @@
-      -        - path: {type: PathPrefix, value: /beta}
+      +  rules:
+      +    - matches:
       +        - path: {type: PathPrefix, value: /today}
-             backendRefs:
-      -        - name: green
-      +        - name: news
+      +      backendRefs: [{name: news, port: 80}]
     also:
-      default-first: |-
-        echo '{"apiVersion":"gateway.networking.k8s.io/v1","kind":"HTTPRoute","metadata":{"name":"portal"},"spec":{"parentRefs":[{"name":"public","sectionName":"http"}],"hostnames":["portal.example"],"rules":[{"matches":[{"path":{"value":"/"}}],"backendRefs":[{"name":"blue","port":80}]},{"matches":[{"path":{"value":"/today"}}],"backendRefs":[{"name":"news","port":80}]}]}}' | kubectl create -f -
+      section: |-
+        echo '{"apiVersion": "gateway.networking.k8s.io/v1", "kind": "Gateway", "metadata": {"name": "staff"}, "spec": {"gatewayClassName": "edge", "listeners": [{"name": "web", "protocol": "HTTP", "port": 80, "hostname": "portal.example"}]}}' | kubectl apply -f -
+        echo '{"apiVersion": "gateway.networking.k8s.io/v1", "kind": "HTTPRoute", "metadata": {"name": "portal"}, "spec": {"parentRefs": [{"name": "staff", "sectionName": "web"}], "hostnames": ["portal.example"], "rules": [{"matches": [{"path": {"value": "/today"}}], "backendRefs": [{"name": "news", "port": 80}]}]}}' | kubectl apply -f -
     wrong:
+      class-of-example: |-
+        echo '{"apiVersion": "gateway.networking.k8s.io/v1", "kind": "Gateway", "metadata": {"name": "staff"}, "spec": {"gatewayClassName": "example-class", "listeners": [{"name": "web", "protocol": "HTTP", "port": 80}]}}' | kubectl apply -f -
+        echo '{"apiVersion": "gateway.networking.k8s.io/v1", "kind": "HTTPRoute", "metadata": {"name": "portal"}, "spec": {"parentRefs": [{"name": "staff"}], "hostnames": ["portal.example"], "rules": [{"matches": [{"path": {"type": "PathPrefix", "value": "/today"}}], "backendRefs": [{"name": "news", "port": 80}]}]}}' | kubectl apply -f -
+      other-gateway: |-
+        echo '{"apiVersion": "gateway.networking.k8s.io/v1", "kind": "Gateway", "metadata": {"name": "staff"}, "spec": {"gatewayClassName": "edge", "listeners": [{"name": "web", "protocol": "HTTP", "port": 80}]}}' | kubectl apply -f -
+        echo '{"apiVersion": "gateway.networking.k8s.io/v1", "kind": "HTTPRoute", "metadata": {"name": "portal"}, "spec": {"parentRefs": [{"name": "public"}], "hostnames": ["portal.example"], "rules": [{"matches": [{"path": {"type": "PathPrefix", "value": "/today"}}], "backendRefs": [{"name": "news", "port": 80}]}]}}' | kubectl apply -f -
       exact: |-
-        sed 's/name: app/name: portal/; s/app.example/portal.example/; s/beta/today/; s/green/news/; s/PathPrefix/Exact/' tutorial/app-route.yaml | kubectl apply -f -
-      class-as-parent: |-
-        sed 's/name: app/name: portal/; s/app.example/portal.example/; s/beta/today/; s/green/news/; s/public/edge/' tutorial/app-route.yaml | kubectl apply -f -
+        echo '{"apiVersion": "gateway.networking.k8s.io/v1", "kind": "Gateway", "metadata": {"name": "staff"}, "spec": {"gatewayClassName": "edge", "listeners": [{"name": "web", "protocol": "HTTP", "port": 80}]}}' | kubectl apply -f -
+        echo '{"apiVersion": "gateway.networking.k8s.io/v1", "kind": "HTTPRoute", "metadata": {"name": "portal"}, "spec": {"parentRefs": [{"name": "staff"}], "hostnames": ["portal.example"], "rules": [{"matches": [{"path": {"type": "Exact", "value": "/today"}}], "backendRefs": [{"name": "news", "port": 80}]}]}}' | kubectl apply -f -
       target-port: |-
-        sed 's/name: app/name: portal/; s/app.example/portal.example/; s/beta/today/; s/green/news/; s/80/8080/' tutorial/app-route.yaml | kubectl apply -f -
+        echo '{"apiVersion": "gateway.networking.k8s.io/v1", "kind": "Gateway", "metadata": {"name": "staff"}, "spec": {"gatewayClassName": "edge", "listeners": [{"name": "web", "protocol": "HTTP", "port": 80}]}}' | kubectl apply -f -
+        echo '{"apiVersion": "gateway.networking.k8s.io/v1", "kind": "HTTPRoute", "metadata": {"name": "portal"}, "spec": {"parentRefs": [{"name": "staff"}], "hostnames": ["portal.example"], "rules": [{"matches": [{"path": {"type": "PathPrefix", "value": "/today"}}], "backendRefs": [{"name": "news", "port": 8080}]}]}}' | kubectl apply -f -
       any-host: |-
-        sed 's/name: app/name: portal/; /hostnames/d; s/beta/today/; s/green/news/' tutorial/app-route.yaml | kubectl apply -f -
+        echo '{"apiVersion": "gateway.networking.k8s.io/v1", "kind": "Gateway", "metadata": {"name": "staff"}, "spec": {"gatewayClassName": "edge", "listeners": [{"name": "web", "protocol": "HTTP", "port": 80}]}}' | kubectl apply -f -
+        echo '{"apiVersion": "gateway.networking.k8s.io/v1", "kind": "HTTPRoute", "metadata": {"name": "portal"}, "spec": {"parentRefs": [{"name": "staff"}], "rules": [{"matches": [{"path": {"type": "PathPrefix", "value": "/today"}}], "backendRefs": [{"name": "news", "port": 80}]}]}}' | kubectl apply -f -
     checks:
+      - kind: object
+        resource: gateways.gateway.networking.k8s.io
+        namespace: default
+        name: staff
+        conditions:
+          - that: >-
+              object.spec.gatewayClassName == "edge" && object.spec.listeners.map(l, l.protocol + ":" + string(l.port)) ==
+              ["HTTP:80"]
+            expect: staff
       - kind: object
         resource: httproutes.gateway.networking.k8s.io
         namespace: default
         name: portal
         conditions:
           - {that: 'object.spec.?hostnames.orValue([]) == ["portal.example"]', expect: portal}
-          - that: parentStatuses(object).exists(p, p.parentRef.name == "public" && hasCondition(p, "Accepted"))
-            expect: accepted
+          - that: parentStatuses(object).exists(p, p.parentRef.name == "staff" && hasCondition(p, "Accepted"))
+            expect: joined
           - that: >-
-              routeRules(object).exists(r, r.backendRefs.map(b, b.name + ":" + string(b.port)) == ["news:80"] &&
+              routeRules(object).all(r, r.backendRefs.map(b, b.name + ":" + string(b.port)) == ["news:80"] &&
               r.matches in [[{"path": {"type": "PathPrefix", "value": "/today"}}], [{"path": {"type": "PathPrefix",
               "value": "/today/"}}]])
             expect: today
-          - that: >-
-              size(object.spec.rules) == 2 && routeRules(object).exists(r, r.matches == [{"path": {"type": "PathPrefix",
-              "value": "/"}}] && r.backendRefs.map(b, b.name + ":" + string(b.port)) == ["blue:80"])
-            expect: rest
     explanation: >-
       To troubleshoot, follow the chain: the Gateway must be `Programmed`, the route must be `Accepted` and have
       `ResolvedRefs`, and the Service must have endpoints. If you forget a field, use `kubectl explain
@@ -322,5 +342,6 @@ expectations:
   https: an HTTPS listener in the Gateway public
   portal: HTTPRoute portal for only the host portal.example
   accepted: the Gateway public has accepted the route
-  today: /today and the paths below it are routed to the port of the Service news
-  rest: one more rule that routes all other paths to the port of the Service blue
+  today: only /today and the paths below it are routed, to the port of the Service news
+  staff: Gateway staff with the class of this cluster, and one HTTP listener on port 80
+  joined: the Gateway staff has accepted the route

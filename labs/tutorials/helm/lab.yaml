@@ -8,6 +8,8 @@ kubernetes: current
 skills: [helm]
 drills: [dr-helm-repo-add, dr-helm-install, dr-helm-rollback, dr-helm-uninstall, dr-helm-template]
 lab: gen-packaging/install
+test: [gen-packaging/install]
+testChoices: [new-namespace, replicaCount, service.type, service.port, podLabels.team, resources.limits.memory]
 cleanup:
   - kubectl delete namespace post fair --ignore-not-found --wait=false
 steps:

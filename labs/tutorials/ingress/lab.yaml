@@ -9,6 +9,8 @@ profile: ing
 skills: [ingress]
 drills: [dr-ingress, dr-ingress-tls, dr-secret-tls, dr-ingress-default-class, dr-curl-host]
 lab: sn-ingress-paths
+test: [gen-routing/create-ingress]
+testChoices: [prefix, exact, host, tls]
 prepare:
   - kubectl apply -f tutorial/sites.yaml
   - >-

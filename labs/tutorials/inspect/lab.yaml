@@ -9,6 +9,9 @@ skills: [inspect-resources, container-logs, output-formats]
 terms: [Event, JSONPath, Log, Namespace, Selector, YAML, CoreDNS]
 drills: [dr-label-selector, dr-logs-grep, dr-jsonpath-pod-ip, dr-custom-columns, dr-sort-by-age]
 lab: ts-error-lines-to-file
+test: [gen-queries/table]
+testChoices: [ascending, pods, '.spec.containers[0].image', .spec.restartPolicy, services, '.spec.ports[0].port',
+  '.spec.ports[0].targetPort']
 cleanup:
   - kubectl delete namespace bookshop accounting --ignore-not-found --wait=false
 steps:

@@ -9,6 +9,8 @@ profile: bare
 skills: [host-preparation, kubeadm, extension-interfaces]
 drills: [dr-join-command, dr-token-delete, dr-apt-hold, dr-kubelet-config]
 lab: gen-cluster/join-worker
+test: [gen-cluster/prepare-host]
+testChoices: [containerd, kernel, br_netfilter, nf_conntrack, swap]
 prepare:
   - >-
     ssh n1 'curl -fsSL https://pkgs.k8s.io/core:/stable:/v__K8S_MINOR__/deb/Release.key | gpg --dearmor -o

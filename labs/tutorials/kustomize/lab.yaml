@@ -8,6 +8,8 @@ kubernetes: current
 skills: [kustomize]
 drills: [dr-dryrun-yaml, dr-edit-selector]
 lab: gen-packaging/create-overlay
+test: [gen-packaging/create-overlay]
+testChoices: [image, prefix, replicas, label, config]
 cleanup:
   - kubectl delete namespace wiki-dev wiki-prod --ignore-not-found --wait=false
 reset:

@@ -8,10 +8,11 @@ kubernetes: current
 skills: [network-policies, egress-policies]
 drills: [dr-edit-network-policy, dr-temp-pod-curl]
 lab: sn-netpol-single-port
+test: [gen-network-policy/restrict-ingress]
+testChoices: [ingress, 'own-pods:TCP', 'named:TCP', 'named-pods:TCP', 'team:TCP', 'team-pods:TCP']
+movedSteps: {blocked: deny}
 cleanup:
   - kubectl delete namespace bazaar audit --ignore-not-found --wait=false
-reset:
-  - ssh base rm -f /home/candidate/tutorial/db-api.yaml
 steps:
   - id: open
     title: Everything is allowed
@@ -29,26 +30,10 @@ steps:
       name, such as `app=web`.
   - id: deny
     title: Isolate the Pods
-    text: Ingress means connections to a Pod, and egress means connections from it. Read and apply a policy for ingress.
-    given: [tutorial/deny.yaml]
-    solution: |-
-      cat tutorial/deny.yaml
-      kubectl apply -f tutorial/deny.yaml
-    checks:
-      - kind: object
-        resource: networkpolicies.networking.k8s.io
-        namespace: bazaar
-        name: deny
-        conditions:
-          - {that: 'object.metadata.name == "deny"', expect: deny}
-    explanation: >-
-      `podSelector` selects the Pods that the policy applies to, and `{}` selects all Pods in its namespace.
-      `policyTypes` lists the directions in which they are isolated. An isolated Pod accepts only what a rule allows,
-      and this policy has no rules.
-  - id: blocked
-    title: See what a blocked connection looks like
     live: connection
-    text: Connect from the Pod `web` to `api`.
+    text: >-
+      Ingress means connections to a Pod, and egress means connections from it. Read and apply a policy for ingress, and
+      connect from the Pod `web` to `api`.
     prediction:
       question: What will happen to the connection?
       choices:
@@ -57,14 +42,24 @@ steps:
         - {text: It times out, output: 'timed out'}
         - text: It works
           feedback: The policy also isolates `api` from Pods in its own namespace.
-    hints:
-      - Repeat the `kubectl exec` command with `web` instead of `guest`.
-    solution: kubectl exec -n bazaar web -- wget -qO- -T 2 http://api
+    given: [tutorial/deny.yaml]
+    solution: |-
+      cat tutorial/deny.yaml
+      kubectl apply -f tutorial/deny.yaml
+      kubectl exec -n bazaar web -- wget -qO- -T 2 http://api
     output: ['timed out']
+    checks:
+      - kind: object
+        resource: networkpolicies.networking.k8s.io
+        namespace: bazaar
+        name: deny
+        conditions:
+          - {that: 'object.metadata.name == "deny"', expect: deny}
     explanation: >-
-      The packets are dropped. `Connection refused` would point to a wrong port or a Service without endpoints. Flannel
-      itself ignores policies. In this cluster, the container `kube-network-policies` in each Flannel Pod enforces
-      them.
+      `podSelector` selects the Pods that the policy applies to, and `{}` selects all in its namespace. `policyTypes`
+      lists the directions in which they are isolated. An isolated Pod accepts only what a rule allows, and this policy
+      has no rules, so the network plugin drops the packets. `Connection refused` would point to a wrong port or a
+      Service without endpoints.
   - id: allow
     title: Allow one client
     text: A second policy is meant to allow `web` to connect to `api`.
@@ -268,35 +263,46 @@ steps:
     title: 'Your turn: protect the database'
     text: >-
       Create a NetworkPolicy named `db-api` in `bazaar`. It must allow only the `api` Pods of that namespace to connect
-      to the `db` Pods, and only on the TCP port that is behind the Service `db`. Do not restrict egress.
+      to the `db` Pods, and only on the TCP port that is behind the Service `db`. Do not restrict egress. Start from an
+      example: search Docs or kubernetes.io for `network policies`.
+    prepare:
+      - ssh base 'rm -f /home/candidate/tutorial/{deny,api-web,api-audit,web-out,db-api}.yaml'
     challenge: true
+    hints:
+      - >-
+        On kubernetes.io, the section is "The NetworkPolicy resource". Paste its example into a new file, and delete its
+        other sources, its `egress` rules and the type `Egress`.
     solution: |-
-      cp tutorial/api-web.yaml tutorial/db-api.yaml
       vim tutorial/db-api.yaml
       kubectl apply -f tutorial/db-api.yaml
     edit: |2-
-      -metadata: {name: api-web, namespace: bazaar}
+      +apiVersion: networking.k8s.io/v1
+      +kind: NetworkPolicy
       +metadata: {name: db-api, namespace: bazaar}
-      @@
-      -    matchLabels: {app: api}
+      +spec:
+      +  podSelector:
       +    matchLabels: {app: db}
-      @@
-      -            matchLabels: {app: web}
+      +  policyTypes: [Ingress]
+      +  ingress:
+      +    - from:
+      +        - podSelector:
       +            matchLabels: {app: api}
+      +      ports:
+      +        - port: 8080
     also:
       explicit-namespace: |-
-        sed 's/api-audit/db-api/; s/app: api/app: db/; s/app: scanner/app: api/; s/: audit/: bazaar/' tutorial/api-audit.yaml | kubectl apply -f -
+        echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "db-api", "namespace": "bazaar"}, "spec": {"podSelector": {"matchLabels": {"app": "db"}}, "ingress": [{"from": [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "bazaar"}}, "podSelector": {"matchLabels": {"app": "api"}}}], "ports": [{"port": 8080}]}]}}' | kubectl apply -f -
       expression: |-
-        sed 's/api-web/db-api/; s/app: api/app: db/; s/matchLabels: {app: web}/matchExpressions: [{key: app, operator: In, values: [api]}]/' tutorial/api-web.yaml | kubectl apply -f -
+        echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "db-api", "namespace": "bazaar"}, "spec": {"podSelector": {"matchLabels": {"app": "db"}}, "ingress": [{"from": [{"podSelector": {"matchExpressions": [{"key": "app", "operator": "In", "values": ["api"]}]}}], "ports": [{"port": 8080}]}]}}' | kubectl apply -f -
     wrong:
       service-port: |-
-        sed 's/api-web/db-api/; s/app: api/app: db/; s/app: web/app: api/; s/8080/5432/' tutorial/api-web.yaml | kubectl apply -f -
+        echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "db-api", "namespace": "bazaar"}, "spec": {"podSelector": {"matchLabels": {"app": "db"}}, "ingress": [{"from": [{"podSelector": {"matchLabels": {"app": "api"}}}], "ports": [{"port": 5432}]}]}}' | kubectl apply -f -
       swapped-selectors: |-
-        sed 's/api-web/db-api/; s/app: web/app: db/' tutorial/api-web.yaml | kubectl apply -f -
+        echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "db-api", "namespace": "bazaar"}, "spec": {"podSelector": {"matchLabels": {"app": "api"}}, "ingress": [{"from": [{"podSelector": {"matchLabels": {"app": "db"}}}], "ports": [{"port": 8080}]}]}}' | kubectl apply -f -
       whole-namespace: |-
-        sed 's/api-audit/db-api/; s/app: api/app: db/; s/app: scanner/app: api/; s/: audit/: bazaar/; s/^          podSelector/        - podSelector/' tutorial/api-audit.yaml | kubectl apply -f -
+        echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "db-api", "namespace": "bazaar"}, "spec": {"podSelector": {"matchLabels": {"app": "db"}}, "ingress": [{"from": [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "bazaar"}}}, {"podSelector": {"matchLabels": {"app": "api"}}}], "ports": [{"port": 8080}]}]}}' | kubectl apply -f -
       egress: |-
-        sed 's/api-web/db-api/; s/app: api/app: db/; s/app: web/app: api/; s/Ingress/Ingress, Egress/' tutorial/api-web.yaml | kubectl apply -f -
+        echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "db-api", "namespace": "bazaar"}, "spec": {"podSelector": {"matchLabels": {"app": "db"}}, "policyTypes": ["Ingress", "Egress"], "ingress": [{"from": [{"podSelector": {"matchLabels": {"app": "api"}}}], "ports": [{"port": 8080}]}]}}' | kubectl apply -f -
     checks:
       - kind: object
         resource: networkpolicies.networking.k8s.io

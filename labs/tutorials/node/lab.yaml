@@ -8,6 +8,8 @@ kubernetes: current
 skills: [kubelet, crictl, static-pods, node-health]
 drills: [dr-crictl-id, dr-journal-lines, dr-ps-flag, dr-log-path, dr-unit-start, dr-static-pod-create]
 lab: gen-cluster/static-pod
+test: [gen-cluster/static-pod]
+testChoices: [create, other-directory, request, port, variable]
 cleanup:
   - ssh node01 rm -f /etc/kubernetes/manifests/beacon.yaml /tmp/beacon.yaml
 reset:

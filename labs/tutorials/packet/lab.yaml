@@ -9,6 +9,7 @@ profile: standard
 skills: [pod-connectivity, services, endpoints]
 drills: [dr-temp-pod-curl]
 lab: gen-services/addresses
+test: [incident/service-target-port, incident/service-selector]
 prepare:
   - kubectl apply -f pods.yaml
   - settle

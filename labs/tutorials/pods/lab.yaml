@@ -9,6 +9,8 @@ skills: [pods, manifests, api-discovery]
 terms: [emptyDir, Environment variable, Immutable, Restart policy, Sidecar, Volume]
 drills: [dr-run-pod, dr-dryrun-yaml, dr-exec-file]
 lab: gen-workloads/create-pod
+test: [gen-workloads/sidecar]
+testChoices: [container, volume]
 cleanup:
   - kubectl delete pod homepage blog journal sessions --ignore-not-found --wait=false
 steps:

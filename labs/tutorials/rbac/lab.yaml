@@ -8,30 +8,23 @@ kubernetes: current
 skills: [rbac, service-accounts, pod-security]
 drills: [dr-role, dr-rolebinding-sa, dr-can-i, dr-clusterrole]
 lab: gen-rbac/grant
+test: [gen-rbac/grant]
+testChoices: [User, ServiceAccount, account, 1-namespaces, cluster, resource, subresource]
+movedSteps: {whoami: forbidden}
 cleanup:
   - kubectl delete namespace studio --ignore-not-found --wait=false
   - kubectl delete clusterrolebinding mia-nodes --ignore-not-found
   - kubectl delete clusterrole node-lister --ignore-not-found
 steps:
-  - id: whoami
-    title: Find out who you are
-    text: >-
-      For every request, the API server first determines who sent it (authentication), and then whether it is allowed
-      (authorization). Show your own identity.
-    given: [tutorial/studio.yaml]
-    prepare: [kubectl apply -f tutorial/studio.yaml]
-    solution: kubectl auth whoami
-    output: ['^Username ']
-    explanation: >-
-      You are `kubernetes-admin`, in the group `kubeadm:cluster-admins`, which is allowed to do everything. Both names
-      come from your client certificate, a signed proof of identity. It is in the kubeconfig file, `~/.kube/config`,
-      which has kubectl's connection settings. Kubernetes has no objects for users or groups.
   - id: forbidden
     title: Act as another user
     live: components
     text: >-
-      An administrator can send a request as another user with `--as`. Try to list the Pods in the namespace `studio` as
-      the user `mia`. Expect an error.
+      The API server determines who sent a request (authentication), and whether it is allowed (authorization). Your
+      kubeconfig, the file with kubectl's credentials, makes you an administrator, who can act as another user with
+      `--as`. Try to list the Pods in `studio` as `mia`.
+    given: [tutorial/studio.yaml]
+    prepare: [kubectl apply -f tutorial/studio.yaml]
     solution: kubectl get pods -n studio --as=mia
     output: ['User "mia" cannot list resource "pods"']
     explanation: >-
@@ -105,6 +98,52 @@ steps:
     explanation: >-
       The answer is `no`, because the Role has only `get` and `list`. RBAC has no rules that deny access: a user's
       permissions are the sum of all bindings. `kubectl auth can-i --list` shows all of them.
+  - id: rules
+    title: Add rules to a Role
+    text: >-
+      `kubectl create role` gives every resource the same verbs. For different verbs, edit the Role. Add two rules to
+      `pod-reader` in `studio`: only `get` on `pods/log`, and only `patch` on `deployments`, which are in the API group
+      `apps`.
+    hints:
+      - >-
+        Run `kubectl edit role pod-reader -n studio`. Each entry of `rules` has `apiGroups`, `resources` and `verbs`.
+        Copy the existing one twice.
+    solution: kubectl edit role pod-reader -n studio
+    edit: |2-
+       rules:
+      +- apiGroups: [""]
+      +  resources: [pods/log]
+      +  verbs: [get]
+      +- apiGroups: [apps]
+      +  resources: [deployments]
+      +  verbs: [patch]
+    wrong:
+      core-group: >-
+        kubectl patch role pod-reader -n studio --type=json -p '[{"op": "add", "path": "/rules/-", "value": {"apiGroups": [""],
+        "resources": ["pods/log", "deployments"], "verbs": ["get", "patch"]}}]'
+      one-rule: >-
+        kubectl create role pod-reader -n studio --verb=get,list,patch --resource=pods,pods/log,deployments --dry-run=client
+        -o yaml | kubectl replace -f -
+    checks:
+      - kind: authz
+        title: logs
+        user: mia
+        allow: [{verbs: [get], resources: [pods/log], namespace: studio}]
+      - kind: authz
+        title: patch
+        user: mia
+        allow: [{verbs: [patch], resources: [deployments.apps], namespace: studio}]
+      - kind: authz
+        title: separate
+        user: mia
+        deny:
+          - {verbs: [patch], resources: [pods], namespace: studio}
+          - {verbs: [get, list], resources: [deployments.apps], namespace: studio}
+    explanation: >-
+      A rule allows each of its verbs on each of its resources. `pods/log` is a subresource: a part of an object with
+      its own permissions, like `pods/exec` and `deployments/scale`. Test one with `kubectl auth can-i get pods
+      --subresource=log`. In `kubectl api-resources`, APIVERSION starts with a resource's group, and `v1` alone is the
+      core group.
   - id: clusterrole
     title: Create a ClusterRole
     text: >-
@@ -248,3 +287,6 @@ expectations:
   delete: uploader cannot delete ConfigMaps
   elsewhere: uploader has no access in other namespaces
   enforced: the level restricted is enforced in studio
+  logs: mia can get the logs of Pods in studio
+  patch: mia can patch Deployments in studio
+  separate: mia cannot patch Pods or read Deployments

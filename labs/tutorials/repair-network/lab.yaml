@@ -9,6 +9,7 @@ profile: standard
 skills: [node-networking, dns-failures, coredns]
 drills: [dr-ss-port, dr-temp-pod-curl]
 lab: incident/coredns-stopped
+test: [incident/corefile-syntax, incident/kube-dns-selector, incident/cni-config-missing]
 prepare:
   - kubectl create deployment shop --image=nginx
   - kubectl expose deployment shop --port=80 --cluster-ip=10.96.0.80
@@ -255,11 +256,13 @@ steps:
     title: Restore the CNI configuration
     text: >-
       An init container of Flannel's Pod, in the namespace `kube-flannel`, writes that file when the Pod starts. Use
-      this to make node01 `Ready` again.
+      this to make node01 `Ready` again. `--field-selector spec.nodeName=NODE` selects the Pods on one node.
     hints:
-      - Find the Pod on node01 with `kubectl get pods -n kube-flannel -o wide`, and delete it.
-    solution: kubectl delete pod -n kube-flannel -l app=flannel
+      - >-
+        Delete Flannel's Pod on node01, with `kubectl delete pod -n kube-flannel` and the field selector.
+    solution: kubectl delete pod -n kube-flannel --field-selector spec.nodeName=node01
     also:
+      label: kubectl delete pod -n kube-flannel -l app=flannel
       rollout: kubectl rollout restart daemonset kube-flannel-ds -n kube-flannel
     wrong:
       kubelet: ssh node01 sudo systemctl restart kubelet

@@ -9,6 +9,7 @@ profile: standard
 skills: [apiserver, static-pods]
 drills: [dr-crictl-ended, dr-log-path, dr-ss-port, dr-crictl-logs, dr-static-pod-fix, dr-unit-reload]
 lab: incident/apiserver-etcd-port
+test: [incident/apiserver-flag, incident/apiserver-yaml]
 prepare:
   - >-
     ssh controlplane 'sed -i s/--authorization-mode=/--authorization-modes=/

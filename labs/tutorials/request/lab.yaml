@@ -9,6 +9,8 @@ profile: standard
 skills: [kubelet, container-logs, pod-placement]
 drills: [dr-logs-grep]
 lab: ts-kubelet-stopped
+test: [incident/kubelet-stopped, incident/kubelet-client-ca]
+movedSteps: {forward: repair}
 steps:
   - id: watch
     title: Watch a Pod start
@@ -96,18 +98,36 @@ steps:
     explanation: >-
       Logs are not in etcd. They are files on the node, so the API server called the kubelet on node01, on port 10250,
       and passed on its response. `kubectl exec` takes the same path.
-  - id: forward
-    title: Forward a port
+  - id: repair
+    title: Repair a kubelet
     text: >-
-      `kubectl port-forward` connects a local port, here 8080, to a port of a Pod, and `&` runs it in the background.
-      `curl -I` prints the headers of a response.
+      The kubelet on node02 now exits at startup. Read the error in its journal. Then correct the setting in
+      `/var/lib/kubelet/config.yaml` on that node, and restart the kubelet.
+    host: any
+    prepare:
+      - >-
+        ssh node02 'sed -i s,/containerd.sock,/container.sock, /var/lib/kubelet/config.yaml && systemctl restart kubelet'
+    hints:
+      - >-
+        On node02, run `sudo journalctl -u kubelet -n 3 --no-pager`. Compare the path in the error with `ls
+        /var/run/containerd`. Edit the file with `sudo vim`, and run `sudo systemctl restart kubelet`.
     solution: |-
-      kubectl port-forward deployment/echo 8080:80 &
-      curl -I localhost:8080
-    output: [200 OK|Welcome to nginx]
+      ssh node02 sudo journalctl -u kubelet -n 3 --no-pager
+      ssh -t node02 sudo vim /var/lib/kubelet/config.yaml; ssh node02 sudo systemctl restart kubelet
+    edit: |2-
+      -containerRuntimeEndpoint: unix:///var/run/containerd/container.sock
+      +containerRuntimeEndpoint: unix:///var/run/containerd/containerd.sock
+    wrong:
+      only-restart: ssh node02 sudo systemctl restart kubelet
+    checks:
+      - kind: host
+        host: node02
+        conditions:
+          - {that: host.units.kubelet.active == "active", expect: repaired}
     explanation: >-
-      nginx responded although it has no Service. The connection went through the API server and the kubelet, so this
-      tests a Pod without the cluster network. Stop the forwarding with `kill %1`.
+      The kubelet reads this file only at startup, so restart it after every change. Its last error in the journal names
+      the value that it cannot use. If that is a path, list the directory to find the right name, or compare the file
+      with the one on a healthy node. If you are logged in to node02, run `exit` now.
   - id: stop
     title: Stop the kubelet
     live: components
@@ -197,3 +217,4 @@ expectations:
   stopped: the kubelet on node01 is stopped
   started: the kubelet on node01 is running
   enabled: the kubelet on node01 starts at boot
+  repaired: the kubelet on node02 is running

@@ -9,6 +9,8 @@ skills: [pod-placement, resources, taints]
 terms: [Affinity, Limit, Node selector, PriorityClass, Request, Taint, Toleration]
 drills: [dr-node-selector, dr-taint-node, dr-untaint-node, dr-edit-toleration, dr-edit-resources]
 lab: ts-pending-maintenance-leftovers
+test: [gen-scheduling/taint]
+testChoices: [1-taints, 2-taints, existing, control-plane, reserve, NoSchedule]
 cleanup:
   - kubectl delete deployment indexer mirror --ignore-not-found --wait=false
   - kubectl delete pod trainer archiver --ignore-not-found --wait=false
@@ -173,7 +175,7 @@ steps:
     text: A toleration lets a Pod ignore a taint. This version of the manifest has one. Look at it and apply it.
     given: [tutorial/tolerant.yaml]
     solution: |-
-      tail -4 tutorial/tolerant.yaml
+      tail -5 tutorial/tolerant.yaml
       kubectl apply -f tutorial/tolerant.yaml
     eventually: [running]
     checks:
@@ -185,8 +187,8 @@ steps:
           - {that: 'tolerations(object).exists(t, t.key == "team")', expect: toleration}
       - *running
     explanation: >-
-      The toleration has the key, value, and effect of the taint, so the Pod runs on node01 again. A toleration only
-      permits a node, and does not select it. To dedicate a node to a workload, use both a taint and a node selector.
+      The toleration has the key, value, and effect of the taint, so the Pod runs on node01 again. For a taint without a
+      value, write `operator: Exists`. A toleration only permits a node. To select it, also use a node selector.
     diagram: |
       Pod                Node
       nodeSelector ────> labels

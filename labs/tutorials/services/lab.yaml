@@ -9,8 +9,11 @@ skills: [services, endpoints, service-dns, external-services, pod-connectivity]
 terms: [ClusterIP, EndpointSlice, kube-proxy, LoadBalancer, Network plugin, NodePort, Target port]
 drills: [dr-expose-clusterip, dr-svc-type-change, dr-temp-pod-curl, dr-jsonpath-node-port, dr-nslookup]
 lab: gen-services/expose-clusterip
+test: [gen-services/expose-nodeport]
+testChoices: [NodePort, node-port, port-name, metrics]
+movedSteps: {slices: endpoints}
 cleanup:
-  - kubectl delete deployment,service menu orders --ignore-not-found --wait=false
+  - kubectl delete deployment,service menu takeout orders --ignore-not-found --wait=false
   - kubectl delete pod visitor --ignore-not-found --wait=false
 steps:
   - id: addresses
@@ -76,27 +79,19 @@ steps:
   - id: endpoints
     title: Find the endpoints
     text: >-
-      The Pods behind a Service are its endpoints. Kubernetes lists them in EndpointSlice objects, and `describe` shows
-      them with the Service.
-    solution: kubectl describe svc menu
+      The Pods behind a Service are its endpoints. Kubernetes lists them in EndpointSlice objects. List those of `menu`,
+      and then describe the Service.
+    solution: |-
+      kubectl get endpointslices -l kubernetes.io/service-name=menu
+      kubectl describe svc menu
     output: ['^Endpoints: +[\d.]+:8080']
     explanation: >-
-      The line `Endpoints` has the two Pod addresses from the first step, each with the target port 8080. Kubernetes
-      updates this list as Pods come and go. When a Service does not work, check this line first. Older guides use
+      Both commands show the two Pod addresses from the first step, with the target port 8080. Kubernetes updates this
+      list as Pods come and go. When a Service does not work, check the line `Endpoints` first. Older guides use
       `kubectl get endpoints`, whose API is deprecated.
     diagram: |
       visitor ──> Service menu:80 ─┬─> Pod:8080
                   (app=menu)       └─> Pod:8080
-  - id: slices
-    title: List the EndpointSlices
-    text: List the EndpointSlices, and find the one of the Service `menu`.
-    hints:
-      - Use `kubectl get` with the type `endpointslices`.
-    solution: kubectl get endpointslices
-    output: ['^menu-\w+ +IPv4']
-    explanation: >-
-      Its name starts with the name of the Service, and it has the same addresses and port. To list only the
-      EndpointSlices of one Service, add `-l kubernetes.io/service-name=menu`.
   - id: connect
     title: Connect by name
     live: connection
@@ -188,6 +183,52 @@ steps:
       Service. Try `curl node01:PORT` with that number. The type `LoadBalancer` goes one step further, and requests an
       external IP address, usually from a cloud provider. `kubectl expose` sets the type with `--type`, and the field
       `nodePort` fixes the number.
+  - id: ports
+    title: Edit the ports
+    text: >-
+      The Pods behind the new Service `takeout` have the named ports `web` and `stats`. Edit the Service. Make it a
+      `NodePort`, and give its port 80 `nodePort: 30317` and `targetPort: web`. Add the port 9100 for `stats`. With
+      several ports, each needs a `name`.
+    given: [tutorial/takeout.yaml]
+    prepare: [kubectl apply -f tutorial/takeout.yaml]
+    hints:
+      - >-
+        Run `kubectl edit svc takeout`. Add `name: http` to the first entry of `ports`, and a second entry: `- {name:
+        stats, port: 9100, targetPort: stats}`.
+    solution: kubectl edit svc takeout
+    edit: |2-
+         ports:
+         - port: 80
+      +    name: http
+      +    nodePort: 30317
+           protocol: TCP
+      -    targetPort: 8080
+      +    targetPort: web
+      +  - {name: stats, port: 9100, targetPort: stats}
+      @@
+      -  type: ClusterIP
+      +  type: NodePort
+    also:
+      number: >-
+        kubectl patch svc takeout -p '{"spec": {"type": "NodePort", "ports": [{"port": 80, "name": "main", "nodePort": 30317,
+        "targetPort": "web"}, {"port": 9100, "name": "metrics"}]}}'
+    wrong:
+      random-port: >-
+        kubectl patch svc takeout -p '{"spec": {"type": "NodePort", "ports": [{"port": 80, "name": "http", "targetPort":
+        "web"}, {"port": 9100, "name": "stats"}]}}'
+    checks:
+      - kind: object
+        resource: services
+        namespace: default
+        name: takeout
+        conditions:
+          - {that: 'object.spec.ports.exists(p, p.port == 80 && p.?nodePort.orValue(0) == 30317)', expect: fixed}
+          - {that: 'object.spec.ports.exists(p, p.port == 80 && string(p.targetPort) == "web")', expect: named}
+          - {that: 'object.spec.ports.exists(p, p.port == 9100 && string(p.targetPort) in ["stats", "9100"])', expect: second}
+    explanation: >-
+      Try `curl node01:30317`. A named `targetPort` refers to the `name` of an entry in a container's `ports`, so the
+      Service still works if that number changes. `kubectl get deployment takeout -o yaml` shows these names. The `name`
+      of a Service's port is independent of them.
   - id: challenge
     title: 'Your turn: expose an application'
     text: >-
@@ -236,3 +277,6 @@ expectations:
   selector: a selector that matches the orders Pods
   outside: a node port for Service orders
   ready: a ready Pod (this takes a few seconds)
+  fixed: port 80 of Service takeout has the node port 30317
+  named: port 80 has the target port web
+  second: a second port, 9100, that forwards to stats

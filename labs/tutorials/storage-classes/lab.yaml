@@ -10,6 +10,9 @@ skills: [storage-classes, reclaim-policies, persistent-volumes]
 terms: [Annotation, Binding mode, Container Storage Interface, CSINode]
 drills: [dr-storageclass-default, dr-pvc-expand, dr-pv-release]
 lab: gen-storage/class
+test: [gen-storage/class]
+testChoices: [default, claim, expansion, retain]
+movedSteps: {nodes: example}
 prepare:
   - kubectl apply -f driver.yaml
   - settle
@@ -22,18 +25,9 @@ steps:
     solution: kubectl get csidrivers
     output: ['disk\.csi\.example\.com']
     explanation: >-
-      The driver is named `disk.csi.example.com`. It runs in Pods, which create volumes and mount them on nodes. The
-      provisioner of the class `local-path` is not a CSI driver, so it is not listed.
-  - id: nodes
-    title: Find where the driver runs
-    text: A CSINode object records the drivers that are registered on its node. List these objects.
-    hints:
-      - Use `kubectl get` with the type `csinodes`.
-    solution: kubectl get csinodes
-    output: ['^node01 +1 ']
-    explanation: >-
-      Each worker node has one driver. `controlplane` has none, because the driver's Pods do not tolerate its taint. A
-      node cannot mount a CSI volume without its driver.
+      The driver is named `disk.csi.example.com`. It runs in Pods, which create volumes and mount them on nodes. A
+      CSINode object lists the drivers of its node. The provisioner of the class `local-path` is not a CSI driver, so it
+      is not listed.
   - id: example
     title: Read a StorageClass
     text: kubectl cannot generate a StorageClass, so you start from an example.
@@ -218,32 +212,45 @@ steps:
     title: 'Your turn: replace the default class'
     text: >-
       Create a class named `scratch` with the provisioner of `local-path`. Its volumes must be created only when a Pod
-      needs them, and be deleted with their PVCs. Make it the only default class.
-    given: [tutorial/class.yaml]
+      needs them, and be deleted with their PVCs. Make it the only default class. Start from an example: search Docs or
+      kubernetes.io for `storage classes`.
+    prepare:
+      - ssh base 'rm -f /home/candidate/tutorial/{class,scratch-class}.yaml'
     challenge: true
+    hints:
+      - >-
+        Paste the first example of the page "Storage Classes" into a new file, and delete the fields that you do not
+        need. `kubectl get sc` shows the provisioner and the current default.
     solution: |-
-      vim tutorial/class.yaml
-      kubectl apply -f tutorial/class.yaml
+      vim tutorial/scratch-class.yaml
+      kubectl apply -f tutorial/scratch-class.yaml
       kubectl annotate sc durable storageclass.kubernetes.io/is-default-class-
     edit: |2-
-      -  name: example
-      -provisioner: example.com/driver
+      +apiVersion: storage.k8s.io/v1
+      +kind: StorageClass
+      +metadata:
       +  name: scratch
       +  annotations:
       +    storageclass.kubernetes.io/is-default-class: "true"
       +provisioner: rancher.io/local-path
+      +reclaimPolicy: Delete
+      +volumeBindingMode: WaitForFirstConsumer
     remove: kubectl delete sc scratch
     also:
       annotate: |-
-        sed 's/name: example/name: scratch/; s,example.com/driver,rancher.io/local-path,; /reclaimPolicy/d' tutorial/class.yaml | kubectl apply -f -
+        echo '{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "scratch"}, "provisioner": "rancher.io/local-path", "volumeBindingMode": "WaitForFirstConsumer"}' | kubectl apply -f -
         kubectl annotate sc durable storageclass.kubernetes.io/is-default-class=false --overwrite
         kubectl annotate sc scratch storageclass.kubernetes.io/is-default-class=true
     wrong:
       two-defaults: |-
-        sed 's/name: example/name: scratch/; s,example.com/driver,rancher.io/local-path,' tutorial/class.yaml | kubectl apply -f -
+        echo '{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "scratch"}, "provisioner": "rancher.io/local-path", "volumeBindingMode": "WaitForFirstConsumer"}' | kubectl apply -f -
         kubectl annotate sc scratch storageclass.kubernetes.io/is-default-class=true
       immediate: |-
-        sed 's/name: example/name: scratch/; s,example.com/driver,rancher.io/local-path,; /BindingMode/d' tutorial/class.yaml | kubectl apply -f -
+        echo '{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "scratch"}, "provisioner": "rancher.io/local-path"}' | kubectl apply -f -
+        kubectl annotate sc durable storageclass.kubernetes.io/is-default-class-
+        kubectl annotate sc scratch storageclass.kubernetes.io/is-default-class=true
+      policy-of-example: |-
+        echo '{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "scratch"}, "provisioner": "rancher.io/local-path", "volumeBindingMode": "WaitForFirstConsumer", "reclaimPolicy": "Retain"}' | kubectl apply -f -
         kubectl annotate sc durable storageclass.kubernetes.io/is-default-class-
         kubectl annotate sc scratch storageclass.kubernetes.io/is-default-class=true
     checks:

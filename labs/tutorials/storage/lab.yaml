@@ -9,6 +9,9 @@ skills: [persistent-volumes, storage-classes, volumes, reclaim-policies, access-
 terms: [Access mode, PersistentVolume, PersistentVolumeClaim, Provisioner, Reclaim policy, StorageClass]
 drills: [dr-pvc-bind, dr-pv-reclaim, dr-pvc-expand, dr-edit-emptydir]
 lab: st-static-pv-pod
+test: [gen-storage/static]
+testChoices: [hostPath, mount]
+movedSteps: {rewrite: survive}
 cleanup:
   - kubectl delete pod notebook archiver --ignore-not-found --wait=false
   - kubectl delete pvc notes photos archive --ignore-not-found --wait=false
@@ -109,18 +112,11 @@ steps:
       Pod ──> PVC ──> PV ──> /opt/local-path-provisioner
                │      ^
                └─> StorageClass
-  - id: rewrite
-    title: Write to the volume
-    text: Create the file again. This time, `/mnt` is on the volume.
-    solution: kubectl exec notebook -- sh -c 'echo Buy milk | tee /mnt/todo'
-    output: ['^Buy milk$']
-    explanation: >-
-      The application uses the volume like any other directory. Only the files below the mount path are persistent. The
-      rest of the container's file system is still temporary. A container can also write at startup, and then keep
-      running with `sleep`: `command: [sh, -c, 'echo hi > /mnt/todo; sleep 3600']`.
   - id: survive
-    title: Recreate the Pod again
-    text: Recreate the Pod from `tutorial/notebook.yaml`, wait a few seconds, and print `/mnt/todo`.
+    title: Write, and recreate the Pod again
+    text: >-
+      Create the file again, now that `/mnt` is on the volume. Then recreate the Pod from `tutorial/notebook.yaml`, wait
+      a few seconds, and print `/mnt/todo`.
     prediction:
       question: Will the file still be there this time?
       choices:
@@ -128,13 +124,18 @@ steps:
         - text: 'No, it is lost again'
           feedback: The file is on the volume now, not in the container.
     hints:
-      - Use `kubectl replace --force -f`, and then run `cat` with `kubectl exec`.
+      - >-
+        Write with `kubectl exec notebook -- sh -c 'echo Buy milk > /mnt/todo'`. Use `kubectl replace --force -f`, and
+        then run `cat` with `kubectl exec`.
     solution: |-
+      kubectl exec notebook -- sh -c 'echo Buy milk > /mnt/todo'
       kubectl replace --force -f tutorial/notebook.yaml
       kubectl exec notebook -- cat /mnt/todo
     output: ['^Buy milk$']
     explanation: >-
-      The file is still there. Deleting a Pod does not delete its PVC, so the new Pod mounted the same volume.
+      The file is still there. Deleting a Pod does not delete its PVC, so the new Pod mounted the same volume. Only the
+      files below the mount path are persistent. A container can also write at startup, and then keep running with
+      `sleep`: `command: [sh, -c, 'echo hi > /mnt/todo; sleep 3600']`.
   - id: reclaim
     title: Delete the PVC
     live: components
@@ -221,15 +222,20 @@ steps:
     title: 'Your turn: provide storage for a Pod'
     text: >-
       The new Pod `archiver` is `Pending`, because the PVC that it uses does not exist. Create a PV named `vault` with
-      `2Gi` and the host path `/srv/vault`. Then create the PVC, so that it binds to this PV.
+      `2Gi` and the host path `/srv/vault`. Then create the PVC, so that it binds to this PV. Start from an example:
+      search Docs or kubernetes.io for `hostPath PersistentVolume`.
     given: [tutorial/archiver.yaml]
     prepare:
       - kubectl apply -f tutorial/archiver.yaml
-      - ssh base rm -f /home/candidate/vault.yaml
+      - ssh base 'rm -f /home/candidate/tutorial/{pvc,photos-pv,photos-pvc,vault}.yaml'
     challenge: true
+    hints:
+      - >-
+        On kubernetes.io, the section is "Create a PersistentVolume", and the next one has the PVC. Paste both into a
+        new file. `kubectl describe pod archiver` names the PVC.
     solution: |-
-      vim vault.yaml
-      kubectl apply -f vault.yaml
+      vim tutorial/vault.yaml
+      kubectl apply -f tutorial/vault.yaml
     edit: |2-
       +apiVersion: v1
       +kind: PersistentVolume
@@ -248,16 +254,16 @@ steps:
       +  accessModes: [ReadWriteOnce]
       +  resources: {requests: {storage: 2Gi}}
     also:
-      copied: |-
-        sed 's/photos/vault/; s/1Gi/2048Mi/' tutorial/photos-pv.yaml | kubectl apply -f -
-        sed 's/photos/archive/; s/Many/Once/' tutorial/photos-pvc.yaml | kubectl apply -f -
+      no-class: |-
+        echo '{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "vault"}, "spec": {"capacity": {"storage": "2048Mi"}, "accessModes": ["ReadWriteOnce"], "hostPath": {"path": "/srv/vault"}}}' | kubectl apply -f -
+        echo '{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "archive"}, "spec": {"storageClassName": "", "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}' | kubectl apply -f -
     wrong:
       default-class: |-
-        sed 's/photos/vault/; s/1Gi/2Gi/' tutorial/photos-pv.yaml | kubectl apply -f -
-        sed 's/notes/archive/; s/1Gi/2Gi/' tutorial/pvc.yaml | kubectl apply -f -
+        echo '{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "vault"}, "spec": {"storageClassName": "manual", "capacity": {"storage": "2Gi"}, "accessModes": ["ReadWriteOnce"], "hostPath": {"path": "/srv/vault"}}}' | kubectl apply -f -
+        echo '{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "archive"}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}' | kubectl apply -f -
       size: |-
-        sed 's/photos/vault/' tutorial/photos-pv.yaml | kubectl apply -f -
-        sed 's/photos/archive/; s/Many/Once/' tutorial/photos-pvc.yaml | kubectl apply -f -
+        echo '{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "vault"}, "spec": {"storageClassName": "manual", "capacity": {"storage": "10Gi"}, "accessModes": ["ReadWriteOnce"], "hostPath": {"path": "/srv/vault"}}}' | kubectl apply -f -
+        echo '{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "archive"}, "spec": {"storageClassName": "manual", "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}' | kubectl apply -f -
     eventually: [running]
     checks:
       - kind: object

@@ -8,6 +8,7 @@ kubernetes: current
 skills: [pod-failures, service-failures, container-logs, inspect-resources]
 drills: [dr-set-image, dr-set-env, dr-set-selector, dr-logs-grep]
 lab: ts-service-selector
+test: [incident/image-tag, incident/container-command, incident/readiness-port, incident/secret-key]
 cleanup:
   - kubectl delete namespace cinema --ignore-not-found --wait=false
 steps:

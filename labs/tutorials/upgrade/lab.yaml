@@ -9,6 +9,8 @@ profile: old
 skills: [cluster-upgrade, node-maintenance]
 drills: [dr-apt-newest, dr-upgrade-plan, dr-apt-hold, dr-cordon-drain, dr-uncordon, dr-apt-install, dr-upgrade-node]
 lab: gen-cluster/upgrade
+test: [gen-cluster/upgrade]
+testChoices: [minor, control-plane, worker, local-data]
 prepare:
   - kubectl create deployment shop --image=nginx --replicas=2
 steps:

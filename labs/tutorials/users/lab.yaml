@@ -9,6 +9,8 @@ profile: standard
 skills: [kubeconfig, certificates]
 drills: [dr-approve-csr, dr-context-use, dr-cert-end, dr-certs-renew, dr-rolebinding-clusterrole]
 lab: gen-cluster/certificates
+test: [gen-cluster/kubeconfig]
+testChoices: [namespace, server, switch]
 steps:
   - id: view
     title: Read your kubeconfig
@@ -28,12 +30,14 @@ steps:
   - id: contexts
     title: List the contexts
     text: >-
-      The `kubectl config` commands only read and edit this file, so they work without a cluster. List the contexts.
-    solution: kubectl config get-contexts
+      The `kubectl config` commands only read and edit a file, so they work without a cluster. `--kubeconfig` selects
+      the file, in any kubectl command. List the contexts.
+    solution: kubectl config get-contexts --kubeconfig ~/.kube/config
     output: ['^CURRENT +NAME']
     explanation: >-
       The `*` marks the current context. `-o name` prints only the names, and `kubectl config current-context` prints
-      only the current one. To use another file, add `--kubeconfig FILE` to any kubectl command.
+      only the current one. This file is the default, so the next steps omit the flag. For any other file, repeat the
+      flag in every command.
   - id: extract
     title: Extract your certificate
     text: >-

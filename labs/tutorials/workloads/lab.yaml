@@ -8,6 +8,8 @@ kubernetes: current
 skills: [jobs, daemonsets-statefulsets]
 drills: [dr-job, dr-cronjob, dr-job-from-cronjob, dr-cronjob-suspend, dr-scale-statefulset, dr-edit-daemonset]
 lab: gen-workloads/create-cronjob
+test: [gen-workloads/create-cronjob]
+testChoices: [spec.concurrencyPolicy, spec.jobTemplate.spec.backoffLimit, spec.jobTemplate.spec.activeDeadlineSeconds]
 cleanup:
   - kubectl delete cronjob tick sweep --ignore-not-found --wait=false
   - kubectl delete job tally flaky tick-now sweep-now --ignore-not-found --wait=false

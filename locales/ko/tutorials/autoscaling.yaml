@@ -1,25 +1,18 @@
 title: 리소스 사용량, 오토스케일링, 쿼터
 summary: CPU와 메모리를 측정하고, 부하에 따라 디플로이먼트를 스케일링하고, 네임스페이스의 요청량을 제한합니다.
 steps:
-  nodes:
-    title: 노드 측정하기
-    text: >-
-      metrics-server 애드온은 각 kubelet에서 현재 CPU와 메모리 사용량을 수집합니다. `kubectl top`으로 이 값을
-      출력합니다.
-    explanation: >-
-      CPU 단위는 밀리코어(`1000m`이 CPU 1개), 메모리 단위는 메비바이트(`Mi`)입니다. 이 값은 측정값입니다. `kubectl
-      describe node`에 나오는 요청량은 예약이므로 이보다 훨씬 크거나 작을 수 있습니다.
   pods:
-    title: 파드 측정하기
+    title: 사용량 측정하기
     text: >-
-      `kubectl top pod`에는 `-n`, `-A`, `-l`과 `--sort-by=cpu` 또는 `--sort-by=memory`를 쓸 수 있습니다.
-      `kube-system`에서 메모리를 가장 많이 쓰는 파드를 찾으세요.
+      metrics-server 애드온은 현재 CPU와 메모리 사용량을 수집합니다. `kubectl top nodes`로 출력해 보세요. `kubectl top
+      pod`에는 `-n`, `-A`, `-l`과 `--sort-by=cpu` 또는 `--sort-by=memory`도 쓸 수 있습니다. `kube-system`에서 메모리를
+      가장 많이 쓰는 파드를 찾으세요.
     hints: >-
       `-n kube-system`과 `--sort-by=memory`를 함께 사용하세요.
     explanation: >-
-      사용량이 가장 많은 API 서버가 맨 위에 있습니다. `--containers`는 컨테이너별로 보여 줍니다. 이름만 저장하려면
-      `--no-headers`를 추가하고, `| head -1`로 첫 줄만, `| awk '{print $1}' > FILE`로 첫 열만 남기세요. `-A`를 쓰면
-      이름은 두 번째 열에 있습니다.
+      사용량이 가장 많은 API 서버가 맨 위에 있습니다. 요청량이 아니라 측정값이며, `1000m`이 CPU 1개입니다.
+      `--containers`는 컨테이너별로 보여 줍니다. 이름만 저장하려면 `--no-headers`를 추가하고, `| head -1`로 첫 줄만, `|
+      awk '{print $1}' > FILE`로 첫 열만 남기세요. `-A`를 쓰면 이름은 두 번째 열에 있습니다.
   autoscale:
     title: 오토스케일러 생성하기
     text: >-
@@ -70,8 +63,18 @@ steps:
     hints: >-
       `load`의 레플리카를 0개로 줄이세요.
     explanation: >-
-      부하가 잠깐 멈췄다고 파드를 없애지 않도록 HPA는 5분을 기다렸습니다. 이를 안정화 윈도우라고 합니다. 바꾸려면 HPA를
-      편집해 `spec.behavior.scaleDown.stabilizationWindowSeconds`를 설정하세요.
+      부하가 잠깐 멈췄다고 파드를 없애지 않도록 HPA는 5분을 기다렸습니다. 이를 안정화 윈도우라고 합니다.
+  window:
+    title: 안정화 윈도우 줄이기
+    text: >-
+      `kubectl autoscale`에는 이 윈도우를 위한 플래그가 없습니다. `surge`의 `render` HPA를 편집해
+      `spec.behavior.scaleDown.stabilizationWindowSeconds`를 60으로 설정하세요.
+    hints: >-
+      `kubectl edit hpa render -n surge`를 실행하세요. `spec:` 아래에 세 필드를 한 줄씩, 두 칸씩 더 들여 써서
+      추가하세요.
+    explanation: >-
+      이제 HPA는 사용량이 1분 동안 낮으면 파드를 줄입니다. `scaleUp`에도 같은 필드가 있으며 기본값은 0입니다. 한 번에
+      늘리거나 줄일 파드 수를 제한하는 `behavior`의 나머지 필드는 API 서버가 채웠습니다.
   quota:
     title: 네임스페이스 제한하기
     text: >-
@@ -123,3 +126,4 @@ expectations:
   defaults: surge의 defaults 리밋레인지
   scaler: 레플리카 2~5개, CPU 목표 80%인 thumbs의 HPA 하나
   base: 80%가 40m이 되게 하는 thumbs의 리소스 설정
+  window: 스케일 다운 윈도우가 60초인 render HPA

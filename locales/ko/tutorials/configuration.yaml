@@ -69,20 +69,12 @@ steps:
       읽을 권한이 있으면 누구나 값을 읽을 수 있습니다.
   references:
     title: 매니페스트의 환경 변수
-    text: 매니페스트에서는 컨피그맵이나 시크릿의 모든 키, 또는 키 하나를 변수로 가져올 수 있습니다. 예제를 읽어 보세요.
-    explanation: >-
-      `envFrom`은 키마다 같은 이름의 변수를 만듭니다. `valueFrom`이 있는 `env` 항목은 키 하나를 가져오며 다른 이름을
-      붙일 수 있습니다. 오브젝트 종류가 반대이면 `secretRef`나 `configMapKeyRef`를 씁니다.
-  variables:
-    title: 두 변수 확인하기
     text: >-
-      `tutorial/reporter.yaml`로 `reporter` 파드를 생성하고 시작될 때까지 몇 초 기다리세요. 그다음 `printenv` 한 번으로 두
-      변수를 모두 출력하세요.
-    hints: >-
-      `tutorial/reporter.yaml`을 적용하세요. 변수는 `COLOR`와 `DB_PASSWORD`입니다.
+      매니페스트에서는 컨피그맵이나 시크릿의 모든 키, 또는 키 하나를 변수로 가져올 수 있습니다. 예제를 읽고 적용한 뒤,
+      몇 초 기다렸다가 변수를 출력하세요.
     explanation: >-
-      `COLOR`는 매니페스트에 이름이 없지만 `envFrom`으로 전달되었습니다. 비밀번호는 kubelet이 디코딩해서 `env` 항목에 지정된
-      이름으로 전달했습니다.
+      `envFrom`은 키마다 같은 이름의 변수(여기서는 `COLOR`)를 만듭니다. `valueFrom`이 있는 `env` 항목은 키 하나를
+      가져오며 다른 이름을 붙일 수 있습니다. 오브젝트 종류가 반대이면 `secretRef`나 `configMapKeyRef`를 씁니다.
   manifest:
     title: 변수 대신 파일
     text: >-
@@ -102,6 +94,16 @@ steps:
       각 키가 디코딩된 값을 담은 파일이 되었습니다. 환경 변수와 달리 이 파일은 시크릿이나 컨피그맵을 변경하고 1분쯤
       지나면 재시작 없이 갱신됩니다. 파일 권한은 `secretName` 옆에 `defaultMode: 0400`처럼 지정하고, 읽기 전용 마운트는
       `mountPath` 옆에 `readOnly: true`로 지정합니다.
+  file:
+    title: 설정 파일 바꾸기
+    text: >-
+      `kiosk` 컨피그맵에는 NGINX의 설정 파일이 있습니다. 그 안의 `ssl_protocols` 지시어(설정)는 HTTPS의 암호화인 TLS의
+      허용 버전입니다. `TLSv1.3`만 남기고 `kind` 아래에 `immutable: true`를 추가하세요. 그다음 디플로이먼트를 재시작하고
+      TLS 1.2 이하로 연결해 보세요.
+    explanation: >-
+      의도한 대로 연결에 실패했습니다. NGINX는 시작할 때만 파일을 읽으므로 재시작이 필요했습니다. `-k`는 모든 인증서를
+      허용하며, `--tlsv1.3`으로는 연결됩니다. 불변(immutable) 컨피그맵의 데이터는 바꿀 수 없으므로 과제에서는 이 필드를
+      마지막에 설정하세요. 고치려면 파일로 저장해 편집한 뒤 `kubectl replace --force -f`를 사용합니다.
   challenge:
     title: '직접 해 보기: 애플리케이션에 시크릿 전달하기'
     text: >-
@@ -120,3 +122,5 @@ expectations:
   client: db-client 파드 생성
   token: TOKEN=abc123인 portal-api 시크릿
   reference: 시크릿의 TOKEN을 사용하는 portal 디플로이먼트
+  protocols: kiosk 컨피그맵의 ssl_protocols에 TLSv1.3만 있음
+  immutable: kiosk 컨피그맵이 불변임

@@ -1,22 +1,15 @@
 title: 게이트웨이 API
 summary: 게이트웨이를 생성해 HTTPRoute를 연결하고, 트래픽을 분할하고, 잘못된 라우트의 상태를 읽습니다.
 steps:
-  class:
-    title: 하나 대신 세 가지 종류
-    text: >-
-      게이트웨이 API는 인그레스의 후속 API입니다. 애드온이며 이 임시 클러스터에는 설치되어 있습니다. 게이트웨이클래스는
-      설치된 컨트롤러를 가리킵니다. 게이트웨이클래스를 나열하세요.
-    hints: >-
-      `kubectl get`에 `gatewayclass` 타입을 지정하세요.
-    explanation: >-
-      클래스는 `edge`입니다. 인그레스의 역할은 두 종류로 나뉩니다. 게이트웨이는 포트와 인증서를 정의하며 보통 관리자가
-      관리합니다. HTTPRoute는 애플리케이션 하나의 라우팅 규칙을 정의합니다.
   gateway:
     title: 게이트웨이 생성하기
-    text: 이 종류들은 kubectl로 만들 수 없으므로 항상 매니페스트를 작성합니다.
+    text: >-
+      게이트웨이 API는 인그레스의 후속 API로, 이 임시 클러스터에 설치된 애드온입니다. 게이트웨이클래스는 설치된
+      컨트롤러를 가리키고, 게이트웨이는 포트를 엽니다. 이 종류들은 kubectl로 만들 수 없으므로 매니페스트를 작성합니다.
     explanation: >-
       `gatewayClassName`으로 선택된 컨트롤러가 이 게이트웨이의 프록시를 시작했습니다. `listeners`의 각 항목(리스너)에는
       이름, 프로토콜, 포트가 있습니다. 선택 필드인 `hostname`을 지정하면 리스너는 그 호스트의 요청만 받습니다.
+      애플리케이션별 라우팅 규칙은 세 번째 종류인 HTTPRoute에 작성합니다.
   address:
     title: 주소 찾기
     text: 여기서는 게이트웨이마다 주소가 따로 있습니다. `public`의 주소를 찾으세요.
@@ -108,10 +101,14 @@ steps:
       인그레스의 각 호스트는 HTTPRoute가 되고 각 경로는 규칙이 됩니다. `tls` 항목은 앞 단계와 같은 HTTPS 리스너가
       됩니다. 사용 중인 인그레스는 새 라우트를 테스트한 뒤에 삭제하세요.
   challenge:
-    title: '직접 해 보기: 라우트 추가하기'
+    title: '직접 해 보기: 게이트웨이와 라우트 추가하기'
     text: >-
-      `public` 게이트웨이에 `portal.example` 호스트 전용 `portal` HTTPRoute를 생성하세요. `/today`와 그 하위 경로는
-      `news` 서비스로, 나머지 경로는 모두 `blue`로 라우팅하세요.
+      80번 포트에 HTTP 리스너가 하나 있는 두 번째 게이트웨이 `staff`를 생성하세요. 여기에 `portal.example` 호스트 전용
+      `portal` HTTPRoute를 연결하고, `/today`와 그 하위 경로만 `news` 서비스로 라우팅하세요. 예제에서 시작하세요. 문서나
+      kubernetes.io에서 `gateway api` 검색어로 찾을 수 있습니다.
+    hints: >-
+      kubernetes.io에서는 "Gateway"와 "HTTPRoute" 절입니다. 두 예제를 `---`로 구분해 새 파일에 붙여 넣으세요. 이
+      클러스터의 클래스를 지정하고, `namespace`와 리스너의 `hostname`이 있으면 지우세요.
     explanation: >-
       문제가 생기면 순서대로 확인하세요. 게이트웨이는 `Programmed`, 라우트는 `Accepted`와 `ResolvedRefs`가 참이어야
       하고, 서비스에는 엔드포인트가 있어야 합니다. 필드가 기억나지 않으면 `kubectl explain httproute.spec.rules`를
@@ -127,5 +124,6 @@ expectations:
   https: public 게이트웨이의 HTTPS 리스너
   portal: portal.example 호스트 전용 portal HTTPRoute
   accepted: public 게이트웨이가 라우트를 수락함
-  today: /today와 하위 경로를 news 서비스의 포트로 라우팅
-  rest: 나머지 경로를 blue 서비스의 포트로 라우팅하는 규칙 하나
+  today: /today와 하위 경로만 news 서비스의 포트로 라우팅
+  staff: 이 클러스터의 클래스와 80번 포트의 HTTP 리스너 하나가 있는 staff 게이트웨이
+  joined: staff 게이트웨이가 라우트를 수락함

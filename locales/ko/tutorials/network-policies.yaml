@@ -12,14 +12,9 @@ steps:
       `app` 레이블이 있습니다.
   deny:
     title: 파드 격리하기
-    text: 인그레스는 파드로 들어오는 연결, 이그레스는 파드에서 나가는 연결입니다. 인그레스 정책을 읽고 적용하세요.
-    explanation: >-
-      `podSelector`는 정책을 적용할 파드를 선택하며, `{}`는 그 네임스페이스의 모든 파드입니다. `policyTypes`는 격리할
-      방향입니다. 격리된 파드는 규칙이 허용하는 연결만 받는데, 이 정책에는 규칙이 없습니다.
-  blocked:
-    title: 차단된 연결 확인하기
     text: >-
-      `web` 파드에서 `api`에 연결하세요.
+      인그레스는 파드로 들어오는 연결, 이그레스는 파드에서 나가는 연결입니다. 인그레스 정책을 읽고 적용한 뒤 `web`
+      파드에서 `api`에 연결하세요.
     prediction:
       question: 연결은 어떻게 될까요?
       choices:
@@ -28,11 +23,10 @@ steps:
         - text: 시간이 초과된다
         - text: 성공한다
           feedback: 정책은 같은 네임스페이스의 파드로부터도 `api`를 격리합니다.
-    hints: >-
-      `guest` 대신 `web`으로 `kubectl exec` 명령을 다시 실행하세요.
     explanation: >-
-      패킷이 버려집니다. `Connection refused`라면 포트가 틀렸거나 엔드포인트가 없는 경우입니다. Flannel은 정책을
-      무시하므로, 이 클러스터에서는 Flannel 파드의 두 번째 컨테이너인 `kube-network-policies`가 정책을 시행합니다.
+      `podSelector`는 정책을 적용할 파드를 선택하며, `{}`는 그 네임스페이스의 모든 파드입니다. `policyTypes`는 격리할
+      방향입니다. 격리된 파드는 규칙이 허용하는 연결만 받는데 이 정책에는 규칙이 없으므로 네트워크 플러그인이 패킷을
+      버립니다. `Connection refused`라면 포트가 틀렸거나 엔드포인트가 없는 경우입니다.
   allow:
     title: 클라이언트 하나 허용하기
     text: 두 번째 정책은 `web`에서 `api`로의 연결을 허용하려는 것입니다.
@@ -125,7 +119,11 @@ steps:
     title: '직접 해 보기: 데이터베이스 보호하기'
     text: >-
       `bazaar`에 `db-api` 네트워크폴리시를 생성하세요. 이 네임스페이스의 `api` 파드만, `db` 서비스가 전달하는 TCP
-      포트로만 `db` 파드에 연결할 수 있어야 합니다. 이그레스는 제한하지 마세요.
+      포트로만 `db` 파드에 연결할 수 있어야 합니다. 이그레스는 제한하지 마세요. 예제에서 시작하세요. 문서나
+      kubernetes.io에서 `network policies` 검색어로 찾을 수 있습니다.
+    hints: >-
+      kubernetes.io에서는 "The NetworkPolicy resource" 절입니다. 예제를 새 파일에 붙여 넣고, 다른 출발지와 `egress`
+      규칙, `Egress` 타입을 지우세요.
     explanation: >-
       정책마다 네 가지를 정하세요. 선택할 파드, 방향, 연결 상대, 파드의 포트입니다. kubectl로는 네트워크폴리시
       매니페스트를 만들 수 없으므로 시험에서는 kubernetes.io의 "Network Policies" 페이지에서 예제를 복사하세요.

@@ -1,20 +1,12 @@
 title: RBAC 접근 제어
 summary: 롤과 바인딩으로 사용자와 서비스어카운트에 권한을 부여하고 테스트합니다.
 steps:
-  whoami:
-    title: 내 신원 확인하기
-    text: >-
-      API 서버는 요청마다 먼저 누가 보냈는지 확인하고(인증), 그다음 허용되는지 판단합니다(인가). 자신의 신원을
-      확인하세요.
-    explanation: >-
-      현재 사용자는 `kubernetes-admin`이며, 모든 작업이 허용되는 `kubeadm:cluster-admins` 그룹에 속합니다. 두 이름 모두
-      서명된 신원 증명인 클라이언트 인증서에서 가져옵니다. 인증서는 kubectl의 접속 설정을 담은 kubeconfig
-      파일(`~/.kube/config`)에 있습니다. 쿠버네티스에는 사용자나 그룹 오브젝트가 없습니다.
   forbidden:
     title: 다른 사용자로 요청하기
     text: >-
-      관리자는 `--as`를 사용해 다른 사용자로 요청할 수 있습니다. `mia` 사용자로 `studio` 네임스페이스의 파드를
-      나열해 보세요. 오류가 발생합니다.
+      API 서버는 요청을 누가 보냈는지 확인하고(인증), 허용되는지 판단합니다(인가). 지금은 kubectl의 자격 증명 파일인
+      kubeconfig에 따라 관리자이므로 `--as`로 다른 사용자로서 요청할 수 있습니다. `mia`로 `studio`의 파드를 나열해
+      보세요.
     explanation: >-
       역할 기반 접근 제어(RBAC)에서는 규칙이 허용하지 않는 모든 것이 금지됩니다. 오류에는 규칙에 필요한 정보가 모두
       있습니다. 사용자, 동사(`list`), 리소스(`pods`), API 그룹, 네임스페이스입니다. 리소스는 오브젝트의 타입이고, API
@@ -56,6 +48,20 @@ steps:
     explanation: >-
       롤에 `get`과 `list`만 있으므로 결과는 `no`입니다. RBAC에는 거부 규칙이 없고, 사용자의 권한은 모든 바인딩의
       합입니다. 전체 권한은 `kubectl auth can-i --list`로 확인합니다.
+  rules:
+    title: 롤에 규칙 추가하기
+    text: >-
+      `kubectl create role`은 모든 리소스에 같은 동사를 부여합니다. 동사를 다르게 하려면 롤을 편집합니다. `studio`의
+      `pod-reader`에 규칙 두 개를 추가하세요. `pods/log`에는 `get`만, `apps` API 그룹의 `deployments`에는 `patch`만
+      허용합니다.
+    hints: >-
+      `kubectl edit role pod-reader -n studio`를 실행하세요. `rules`의 각 항목에는 `apiGroups`, `resources`, `verbs`가
+      있습니다. 기존 항목을 두 번 복사하세요.
+    explanation: >-
+      규칙은 나열된 모든 리소스에 나열된 모든 동사를 허용합니다. `pods/log`는 `pods/exec`, `deployments/scale`처럼
+      권한이 따로 있는 오브젝트의 일부인 하위 리소스(subresource)입니다. `kubectl auth can-i get pods
+      --subresource=log`로 테스트합니다. `kubectl api-resources`의 APIVERSION은 그룹으로 시작하며, `v1`만 있으면 코어
+      그룹입니다.
   clusterrole:
     title: 클러스터롤 생성하기
     text: >-
@@ -130,3 +136,6 @@ expectations:
   delete: uploader에 컨피그맵 삭제 권한 없음
   elsewhere: uploader에 다른 네임스페이스의 권한 없음
   enforced: studio에 restricted 수준 적용
+  logs: mia가 studio에서 파드의 로그를 조회할 수 있음
+  patch: mia가 studio에서 디플로이먼트를 패치할 수 있음
+  separate: mia가 파드를 패치하거나 디플로이먼트를 조회할 수 없음

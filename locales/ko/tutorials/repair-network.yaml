@@ -128,9 +128,9 @@ steps:
     title: CNI 설정 복원하기
     text: >-
       이 파일은 `kube-flannel` 네임스페이스에 있는 Flannel 파드가 시작될 때 초기화 컨테이너가 작성합니다. 이를 이용하여
-      node01을 다시 `Ready`로 만드세요.
+      node01을 다시 `Ready`로 만드세요. `--field-selector spec.nodeName=NODE`는 한 노드의 파드만 선택합니다.
     hints: >-
-      `kubectl get pods -n kube-flannel -o wide`로 node01의 파드를 찾아 삭제하세요.
+      `kubectl delete pod -n kube-flannel`에 필드 셀렉터를 붙여 node01의 Flannel 파드를 삭제하세요.
     explanation: >-
       데몬셋이 파드를 다시 생성했고, 그 파드가 파일을 복원했습니다. 노드의 네트워크가 준비되지 않았다면 먼저 그 노드에서
       CNI 플러그인의 파드가 실행 중인지 확인하세요.

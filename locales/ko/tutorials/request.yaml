@@ -53,14 +53,18 @@ steps:
     explanation: >-
       로그는 etcd가 아니라 노드의 파일에 있습니다. 그래서 API 서버가 node01의 kubelet을 10250 포트로 호출하고 그 응답을
       전달했습니다. `kubectl exec`도 같은 경로를 거칩니다.
-  forward:
-    title: 포트 포워딩하기
+  repair:
+    title: kubelet 고치기
     text: >-
-      `kubectl port-forward`는 로컬 포트(여기서는 8080)를 파드의 포트에 연결하고, `&`는 이를 백그라운드에서 실행합니다.
-      `curl -I`는 응답의 헤더를 출력합니다.
+      node02의 kubelet이 이제 시작하자마자 종료됩니다. 저널에서 오류를 읽으세요. 그다음 그 노드의
+      `/var/lib/kubelet/config.yaml`에서 설정을 바로잡고 kubelet을 재시작하세요.
+    hints: >-
+      node02에서 `sudo journalctl -u kubelet -n 3 --no-pager`를 실행하고, 오류의 경로를 `ls /var/run/containerd`와
+      비교하세요. `sudo vim`으로 파일을 편집한 뒤 `sudo systemctl restart kubelet`을 실행하세요.
     explanation: >-
-      서비스가 없는데도 nginx가 응답했습니다. 연결이 API 서버와 kubelet을 거치므로 클러스터 네트워크 없이 파드를
-      테스트할 수 있습니다. `kill %1`로 포워딩을 중지하세요.
+      kubelet은 이 파일을 시작할 때만 읽으므로 바꾼 뒤에는 항상 재시작하세요. 저널의 마지막 오류에 사용할 수 없는 값이
+      나옵니다. 그 값이 경로라면 디렉터리를 나열해 올바른 이름을 찾거나, 정상인 노드의 파일과 비교하세요. node02에
+      로그인해 있다면 이제 `exit`를 실행하세요.
   stop:
     title: kubelet 중지하기
     text: >-
@@ -116,3 +120,4 @@ expectations:
   stopped: node01의 kubelet이 중지됨
   started: node01의 kubelet이 실행 중임
   enabled: node01의 kubelet이 부팅 시 시작됨
+  repaired: node02의 kubelet이 실행 중

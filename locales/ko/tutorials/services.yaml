@@ -42,20 +42,12 @@ steps:
   endpoints:
     title: 엔드포인트 찾기
     text: >-
-      서비스 뒤에 있는 파드를 엔드포인트라고 합니다. 쿠버네티스는 이를 엔드포인트슬라이스 오브젝트에 기록하고,
-      `describe`는 서비스와 함께 보여 줍니다.
+      서비스 뒤에 있는 파드를 엔드포인트라고 합니다. 쿠버네티스는 이를 엔드포인트슬라이스(EndpointSlice) 오브젝트에
+      기록합니다. `menu`의 것을 나열한 다음 서비스를 자세히 조회하세요.
     explanation: >-
-      `Endpoints` 줄에 첫 단계에서 본 파드 주소 2개가 대상 포트 8080과 함께 표시됩니다. 파드가 생기고 사라질 때마다
-      쿠버네티스가 이 목록을 갱신합니다. 서비스가 작동하지 않으면 이 줄부터 확인하세요. 예전 자료에 나오는 `kubectl get
+      두 명령 모두 첫 단계에서 본 파드 주소 2개와 대상 포트 8080을 보여 줍니다. 파드가 생기고 사라질 때마다 쿠버네티스가
+      이 목록을 갱신합니다. 서비스가 작동하지 않으면 `Endpoints` 줄부터 확인하세요. 예전 자료에 나오는 `kubectl get
       endpoints`의 API는 사용 중단되었습니다.
-  slices:
-    title: 엔드포인트슬라이스 나열하기
-    text: 엔드포인트슬라이스(EndpointSlice)를 나열하고 `menu` 서비스의 것을 찾으세요.
-    hints: >-
-      `kubectl get`에 `endpointslices` 타입을 지정하세요.
-    explanation: >-
-      이름은 서비스 이름으로 시작하며, 주소와 포트는 앞에서 본 것과 같습니다. 한 서비스의 것만 나열하려면
-      `-l kubernetes.io/service-name=menu`를 추가하세요.
   connect:
     title: 이름으로 연결하기
     text: >-
@@ -116,6 +108,19 @@ steps:
       PORT(S)에 30000에서 32767 사이의 숫자가 추가되었습니다. 이것이 노드 포트이며, 모든 노드가 이 포트를 서비스로
       전달합니다. 그 번호로 `curl node01:포트`를 실행해 보세요. `LoadBalancer` 타입은 여기에 더해 보통 클라우드 공급자에
       외부 IP 주소를 요청합니다. `kubectl expose`에서는 `--type`으로 타입을, `nodePort` 필드로 번호를 지정합니다.
+  ports:
+    title: 포트 편집하기
+    text: >-
+      새 `takeout` 서비스의 파드에는 `web`과 `stats`라는 이름의 포트가 있습니다. 서비스를 편집해 `NodePort` 타입으로
+      바꾸고, 80번 포트에 `nodePort: 30317`과 `targetPort: web`을 지정하세요. `stats`로 가는 9100번 포트도 추가하세요.
+      포트가 여럿이면 각각 `name`이 필요합니다.
+    hints: >-
+      `kubectl edit svc takeout`을 실행하세요. `ports`의 첫 항목에 `name: http`를 넣고, 두 번째 항목 `- {name: stats,
+      port: 9100, targetPort: stats}`를 추가하세요.
+    explanation: >-
+      `curl node01:30317`을 실행해 보세요. 이름으로 쓴 `targetPort`는 컨테이너의 `ports`에 있는 `name`을 가리키므로,
+      번호가 바뀌어도 서비스가 계속 작동합니다. 이 이름은 `kubectl get deployment takeout -o yaml`로 확인합니다. 서비스
+      포트의 `name`은 이와 무관합니다.
   challenge:
     title: '직접 해 보기: 애플리케이션 노출하기'
     text: >-
@@ -133,3 +138,6 @@ expectations:
   selector: orders 파드와 일치하는 셀렉터
   outside: orders 서비스의 노드 포트
   ready: 준비된 파드(몇 초 걸립니다)
+  fixed: takeout 서비스의 80번 포트에 노드 포트 30317
+  named: 80번 포트의 대상 포트가 web
+  second: stats로 전달하는 두 번째 포트 9100

@@ -8,15 +8,8 @@ steps:
       드라이버가 하나 있습니다.
     explanation: >-
       드라이버 이름은 `disk.csi.example.com`입니다. 드라이버는 파드로 실행되어 볼륨을 생성하고 노드에 마운트합니다.
-      `local-path` 클래스의 프로비저너는 CSI 드라이버가 아니므로 목록에 없습니다.
-  nodes:
-    title: 드라이버가 실행되는 노드 찾기
-    text: CSINode 오브젝트는 해당 노드에 등록된 드라이버를 기록합니다. 이 오브젝트를 나열하세요.
-    hints: >-
-      `kubectl get`에 `csinodes` 타입을 지정하세요.
-    explanation: >-
-      워커 노드마다 드라이버가 하나씩 있습니다. 드라이버 파드에 톨러레이션이 없어서 `controlplane`에는 없습니다.
-      드라이버가 없는 노드는 그 CSI 볼륨을 마운트할 수 없습니다.
+      CSINode 오브젝트는 해당 노드의 드라이버를 기록합니다. `local-path` 클래스의 프로비저너는 CSI 드라이버가 아니므로
+      목록에 없습니다.
   example:
     title: 스토리지클래스 읽기
     text: kubectl로는 스토리지클래스 매니페스트를 만들 수 없으므로 예제에서 시작합니다.
@@ -115,7 +108,11 @@ steps:
     title: '직접 해 보기: 기본 클래스 바꾸기'
     text: >-
       `local-path`와 프로비저너가 같은 `scratch` 클래스를 생성하세요. 볼륨은 파드에 필요할 때 생성되고 PVC와 함께
-      삭제되어야 합니다. 이 클래스를 유일한 기본 클래스로 지정하세요.
+      삭제되어야 합니다. 이 클래스를 유일한 기본 클래스로 지정하세요. 예제에서 시작하세요. 문서나 kubernetes.io에서
+      `storage classes` 검색어로 찾을 수 있습니다.
+    hints: >-
+      "Storage Classes" 페이지의 첫 예제를 새 파일에 붙여 넣고, 필요 없는 필드를 지우세요. 프로비저너와 현재 기본
+      클래스는 `kubectl get sc`로 확인합니다.
     explanation: >-
       클래스는 어느 프로비저너가 언제 볼륨을 생성할지, PVC가 삭제된 뒤에도 볼륨을 남길지 결정합니다. 공식 문서는
       kubernetes.io의 "Storage Classes"입니다.

@@ -65,17 +65,11 @@ steps:
       프로비저너가 자동으로 이름을 정해 `1Gi` PV를 생성했습니다. 이를 동적 프로비저닝이라고 합니다. STATUS는
       `Bound`이고 CLAIM은 `default/notes`입니다. PV는 정확히 하나의 PVC에 속합니다. PVC는 네임스페이스에 속하지만
       PV는 그렇지 않습니다.
-  rewrite:
-    title: 볼륨에 쓰기
-    text: 파일을 다시 생성하세요. 이번에는 `/mnt`가 볼륨에 있습니다.
-    explanation: >-
-      애플리케이션은 볼륨을 일반 디렉터리처럼 사용합니다. 마운트 경로 아래의 파일만 유지되고, 컨테이너 파일 시스템의
-      나머지는 여전히 임시입니다. 컨테이너가 시작할 때 파일을 쓰고 `sleep`으로 계속 실행되게 할 수도 있습니다: `command:
-      [sh, -c, 'echo hi > /mnt/todo; sleep 3600']`.
   survive:
-    title: 파드를 한 번 더 생성하기
+    title: 파일을 쓰고 파드를 한 번 더 생성하기
     text: >-
-      `tutorial/notebook.yaml`로 파드를 다시 생성하고 몇 초 기다린 뒤 `/mnt/todo`를 출력하세요.
+      이제 `/mnt`가 볼륨에 있으니 파일을 다시 생성하세요. 그다음 `tutorial/notebook.yaml`로 파드를 다시 생성하고 몇 초
+      기다린 뒤 `/mnt/todo`를 출력하세요.
     prediction:
       question: 이번에는 파일이 남아 있을까요?
       choices:
@@ -83,9 +77,12 @@ steps:
         - text: 또 사라진다
           feedback: 이제 파일은 컨테이너가 아니라 볼륨에 있습니다.
     hints: >-
-      `kubectl replace --force -f`를 실행한 뒤 `kubectl exec`로 `cat`을 실행하세요.
+      `kubectl exec notebook -- sh -c 'echo Buy milk > /mnt/todo'`로 파일을 쓰세요. `kubectl replace --force -f`를
+      실행한 뒤 `kubectl exec`로 `cat`을 실행하세요.
     explanation: >-
-      파일이 그대로 있습니다. 파드를 삭제해도 PVC는 삭제되지 않으므로 새 파드가 같은 볼륨을 마운트했습니다.
+      파일이 그대로 있습니다. 파드를 삭제해도 PVC는 삭제되지 않으므로 새 파드가 같은 볼륨을 마운트했습니다. 마운트 경로
+      아래의 파일만 유지됩니다. 컨테이너가 시작할 때 파일을 쓰고 `sleep`으로 계속 실행되게 할 수도 있습니다: `command:
+      [sh, -c, 'echo hi > /mnt/todo; sleep 3600']`.
   reclaim:
     title: PVC 삭제하기
     text: >-
@@ -131,7 +128,11 @@ steps:
     title: '직접 해 보기: 파드에 스토리지 제공하기'
     text: >-
       새 `archiver` 파드는 사용하는 PVC가 없어서 `Pending` 상태입니다. 크기가 `2Gi`이고 호스트 경로가 `/srv/vault`인
-      `vault` PV를 생성하세요. 그다음 이 PV에 바인딩되도록 PVC를 생성하세요.
+      `vault` PV를 생성하세요. 그다음 이 PV에 바인딩되도록 PVC를 생성하세요. 예제에서 시작하세요. 문서나
+      kubernetes.io에서 `hostPath PersistentVolume` 검색어로 찾을 수 있습니다.
+    hints: >-
+      kubernetes.io에서는 "Create a PersistentVolume" 절에 PV가, 그다음 절에 PVC가 있습니다. 둘 다 새 파일에 붙여
+      넣으세요. PVC 이름은 `kubectl describe pod archiver`로 확인합니다.
     explanation: >-
       PVC가 바인딩되었고 파드가 실행 중입니다. 파드가 스토리지를 기다리면 파드에서 PVC로, 다시 스토리지클래스나 PV로
       따라가세요. PVC가 바인딩되지 않는 이유는 `kubectl describe pvc`로 확인합니다. 공식 문서는 kubernetes.io의

@@ -13,10 +13,11 @@ steps:
   contexts:
     title: 컨텍스트 나열하기
     text: >-
-      `kubectl config` 명령은 이 파일을 읽고 수정할 뿐이므로 클러스터가 없어도 동작합니다. 컨텍스트를 나열하세요.
+      `kubectl config` 명령은 파일을 읽고 수정할 뿐이므로 클러스터가 없어도 동작합니다. 어느 kubectl 명령에서든
+      `--kubeconfig`로 파일을 선택합니다. 컨텍스트를 나열하세요.
     explanation: >-
-      `*`는 현재 컨텍스트입니다. `-o name`은 이름만, `kubectl config current-context`는 현재 컨텍스트만 출력합니다. 다른
-      파일을 사용하려면 kubectl 명령에 `--kubeconfig 파일`을 추가합니다.
+      `*`는 현재 컨텍스트입니다. `-o name`은 이름만, `kubectl config current-context`는 현재 컨텍스트만 출력합니다. 이
+      파일은 기본값이므로 다음 단계부터는 플래그를 생략합니다. 다른 파일이라면 명령마다 플래그를 붙이세요.
   extract:
     title: 인증서 추출하기
     text: >-

@@ -228,7 +228,18 @@ const fieldsOfSingleTask = [
 ];
 
 const labFieldsOfTutorial = ['id', 'title', 'minutes', 'kubernetes', 'skills', 'profile', 'prepare'];
-const requiredTutorialFields = ['id', 'order', 'title', 'summary', 'minutes', 'skills', 'drills', 'lab', 'steps'];
+const requiredTutorialFields = [
+  'id',
+  'order',
+  'title',
+  'summary',
+  'minutes',
+  'skills',
+  'drills',
+  'lab',
+  'test',
+  'steps',
+];
 
 /** The schema that the loader applies first. It validates the checks afterward, each by its kind. */
 export function outerLabSchema(hasSteps: boolean, isTutorial: boolean): JsonSchema {

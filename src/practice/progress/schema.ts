@@ -163,6 +163,8 @@ const schema = shape(
           firstFinishedAt: count,
           testedOutAt: count,
           unitStartedAt: count,
+          test: each(text),
+          challengeShownAt: count,
           worked: shape({ at: count, time: duration }),
         },
       ),

@@ -49,6 +49,10 @@ interface TutorialRecord {
   isTestingOut?: true;
   /** When the tutorial was first finished in either way, which its lab and its test follow. Not recorded up to 2.0.0. */
   unitStartedAt?: Instant;
+  /** The subjects that settle the unit: the tutorial's `test` when it was first finished. */
+  test?: readonly string[];
+  /** When the answer to the challenge was first shown, or the challenge was skipped. */
+  challengeShownAt?: Instant;
   /** The user's last action in the tutorial, and the milliseconds that they have worked in it on that day. */
   worked?: { at: Instant; time: number };
 }
@@ -115,7 +119,7 @@ export function finishTutorial(draft: SavedTutorials, tutorial: Tutorial, now: I
   if (draft.walk) draft.walk.over = true;
 
   const record = ensureTutorialRecord(draft, tutorial.id);
-  if (listFinishTimes(record).length === 0) record.unitStartedAt = now;
+  if (listFinishTimes(record).length === 0) Object.assign(record, { unitStartedAt: now, test: [...tutorial.test] });
   if (record.isTestingOut) record.testedOutAt = now;
   else {
     if (record.finishedAt !== undefined) record.firstFinishedAt ??= record.finishedAt;
@@ -140,6 +144,8 @@ function mergeRecord(own: TutorialRecord, other: TutorialRecord): TutorialRecord
   const lastRun = Math.max(...runs);
   const testOuts = collect('testedOutAt');
   const firstFinish = Math.min(firstRun, ...testOuts);
+  const test = [...new Set(collect('test').flat())];
+  const shown = collect('challengeShownAt');
   const [worked] = collect('worked').sort((a, b) => b.at - a.at);
 
   return {
@@ -148,6 +154,8 @@ function mergeRecord(own: TutorialRecord, other: TutorialRecord): TutorialRecord
     ...(firstRun < lastRun && { firstFinishedAt: firstRun }),
     ...(testOuts.length > 0 && { testedOutAt: Math.min(...testOuts) }),
     ...(collect('unitStartedAt').includes(firstFinish) && { unitStartedAt: firstFinish }),
+    ...(test.length > 0 && { test }),
+    ...(shown.length > 0 && { challengeShownAt: Math.min(...shown) }),
     ...(worked && { worked }),
   };
 }

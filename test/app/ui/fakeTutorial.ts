@@ -62,6 +62,8 @@ export class FakeTutorial {
 
   recordCommand(): void {}
 
+  recordShownAnswer(): void {}
+
   recordActivity(): void {}
 
   restoreStep(): boolean {

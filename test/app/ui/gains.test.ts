@@ -27,6 +27,26 @@ it('gains nothing from a task that was solved with its solution', () => {
   expect(readGains(student)).toEqual([]);
 });
 
+it('gains a tutorial with help if its challenge was shown before it was first finished', () => {
+  const student = new Student();
+  const showChallenge = (id: string): void =>
+    student.store.changeProgress((draft) => {
+      ensureTutorialRecord(draft, id).challengeShownAt = student.now;
+    });
+  showChallenge('first');
+  student.complete({ kind: 'tutorial', id: 'first' });
+  student.complete({ kind: 'tutorial', id: 'inspect' });
+  student.now += 1;
+  showChallenge('inspect');
+
+  expect(renderGainRows(student.progress.snapshot().todaysGains, { ...style, width: 60 })).toMatchInlineSnapshot(`
+    [
+      "● Tutorial  Inspect a cluster     new ━━━━━━━━━━━━━━━► done",
+      "○ Tutorial  How Kubernetes works  new ───────► with help",
+    ]
+  `);
+});
+
 it('gains nothing from repeating a task that was solved alone', () => {
   const student = new Student();
   student.attempt(lab);

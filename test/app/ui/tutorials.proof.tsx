@@ -57,7 +57,7 @@ async function openTutorialList(columns: number, rows: number, language = 'en') 
     redraw();
     await opened.type(`${line}\r`);
   };
-  return { ...opened, finish, run, runner };
+  return { ...opened, finish, run, runner, store };
 }
 
 it.each(sizes)('leads from the list to the end of a tutorial at %dx%d', async (columns, rows) => {
@@ -81,6 +81,25 @@ it('hides the commands of a step until the user asks for its answer', async () =
   expect(frame()).not.toContain('kubectl create deployment catalog');
   await type(keys.f4);
   expect(frame()).toContain(' $ kubectl create deployment catalog');
+});
+
+it('records that the answer was shown only for the challenge', async () => {
+  const { type, app, store } = await openTutorialList(80, 24);
+  for (const id of ['pods', 'deployments']) {
+    openTutorial(app, id);
+    await type('', keys.f4);
+  }
+
+  const { pods, deployments } = store.readProgress().tutorials ?? {};
+  expect([pods?.challengeShownAt, deployments?.challengeShownAt]).toEqual([0, undefined]);
+});
+
+it('draws the components after the first command of the course, also at 80x24', async () => {
+  const { frame, type, run, app } = await openTutorialList(80, 24);
+  openTutorial(app, 'first');
+  await type('');
+  await run('kubectl create deployment hello --image=nginx --replicas=2');
+  expect(maskDiagram(frame())).toMatchSnapshot();
 });
 
 it('opens the challenge without help after "I know this", and returns to the first step', async () => {

@@ -4,11 +4,12 @@ import { readDrills, readIncidentCatalog, readLabs, readSkills, readTutorials } 
 import { loadLanguages } from '#app/content/translations.ts';
 import { widthOf } from '#app/ui/text/width.ts';
 import { findFollowUp } from '#practice/families/followUp.ts';
-import { commandsOf, Syllabus } from '#practice/labs/index.ts';
+import { commandsOf, Syllabus, searchPages } from '#practice/labs/index.ts';
 import { tutorialPositionOf } from '#practice/progress/index.ts';
-import { findUnitTest } from '#practice/progress/study/course.ts';
 import { StudyModel } from '#practice/progress/study/index.ts';
 import { buildTask } from '#practice/progress/study/sources.ts';
+import { listSubjects, parseSubject } from '#practice/progress/study/subjects.ts';
+import { findUnitTest } from '#practice/progress/study/unitTests.ts';
 import { readBuiltInCatalog } from '../progress/study/catalog.ts';
 import { Student } from '../progress/study/student.ts';
 
@@ -111,7 +112,7 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
     expect([gaps, lab && syllabus.findLabGaps(lab), lab?.difficulty]).toEqual([[], [], 1]);
   });
 
-  it('is followed by a test that needs only what has been taught so far, at exam level or as an easy incident', () => {
+  it('has a new task on one of its skills for each subject of its test, which needs only what has been taught so far', () => {
     const taught = tutorials.filter(({ order }) => order <= tutorial.order);
     const syllabus = new Syllabus(taught);
     const student = new Student({}, catalog);
@@ -121,10 +122,16 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
     }
     student.sleep(3);
 
-    const task = findUnitTest(new StudyModel(student.store), tutorial, syllabus);
-    const test = task && buildTask(student.store, task.id);
-    expect([test && syllabus.findLabGaps(test), test?.difficulty]).toEqual([[], test?.incident ? 1 : 2]);
-    expect(test?.skills?.filter((skill) => tutorial.skills.includes(skill))).not.toEqual([]);
+    const model = new StudyModel(student.store);
+    for (const name of tutorial.test)
+      for (const at of [1, 2, 3]) {
+        const task = findUnitTest(model, { tutorial: { ...tutorial, test: [name] }, at }, syllabus);
+        const test = task && buildTask(student.store, task.id);
+        expect(task && listSubjects(task)).toEqual([parseSubject(name)]);
+        expect([syllabus.findLabGaps(test!), test!.difficulty]).toEqual([[], test!.incident ? 1 : 2]);
+        expect(model.history.isRecent(task!, model.now)).toBe(false);
+        expect(test!.skills?.filter((skill) => tutorial.skills.includes(skill))).not.toEqual([]);
+      }
   });
 
   it('has a lab on one of its skills', () => {
@@ -133,9 +140,9 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
   });
 
   it('names the file that a goal asks to edit', () => {
-    const unnamed = steps.filter(({ hints, text = '', solution = '' }) => {
+    const unnamed = steps.filter(({ hints, challenge, text = '', solution = '' }) => {
       const file = /^vim (\S+)$/m.exec(solution)?.[1];
-      return hints && file && !text.includes(file);
+      return hints && !challenge && file && !text.includes(file);
     });
     expect(unnamed.map((step) => step.id)).toEqual([]);
   });
@@ -144,6 +151,22 @@ describe.each(tutorials.map((tutorial) => [tutorial.id, tutorial] as const))('%s
     const editorOrder = tutorials.find((one) => one.id === 'editor')?.order ?? Number.POSITIVE_INFINITY;
     expect(tutorial.order >= editorOrder || steps.every(({ edit }) => !edit)).toBe(true);
   });
+});
+
+it.each([
+  ['storage', 'PersistentVolume'],
+  ['storage-classes', 'StorageClass'],
+  ['network-policies', 'NetworkPolicy'],
+  ['gateway', 'Gateway'],
+])('names a search term in the challenge of %s that finds an example of a %s', (id, kind) => {
+  const { text = '' } = tutorials.find((one) => one.id === id)!.steps.at(-1)!;
+  const [, term = ''] = /search Docs or kubernetes\.io for `(.+)`\.$/.exec(text) ?? [];
+  expect(searchPages(catalog.pages, term)[0]?.page.text).toContain(`\nkind: ${kind}\n`);
+});
+
+it('declares no subject in two tests', () => {
+  const subjects = tutorials.flatMap(({ test }) => test);
+  expect([...new Set(subjects)]).toEqual(subjects);
 });
 
 it('gives each tutorial a position of its own', () => {

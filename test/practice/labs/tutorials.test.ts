@@ -13,7 +13,7 @@ const paneRows = 11;
 const tutorials = readTutorials();
 
 /** The rows of text that leave room for each picture at 80x24. */
-const rowsAbovePicture = { components: 8, connection: 9, logs: 9, scores: 9 };
+const rowsAbovePicture = { architecture: 4, components: 8, connection: 9, logs: 9, scores: 9 };
 
 function isTooLong(shown: ShownStep, translations: Translations): boolean {
   const rows = renderRows(shown, translations);
@@ -51,7 +51,7 @@ it('reports steps that complete too early or never, and objects that the cleanup
     `checks: [{kind: object, resource: ${resource}, namespace: default, name: ${name}, conditions: [{that: 'true', expect: it}]}]`;
   const choices = 'choices: [{text: A, output: ^a$}, {text: B, feedback: F}]';
   const source = [
-    '{kind: tutorial, id: broken, order: 1, title: T, summary: T, minutes: 1, skills: [pods], drills: [d], lab: l,',
+    '{kind: tutorial, id: broken, order: 1, title: T, summary: T, minutes: 1, skills: [pods], drills: [d], lab: l, test: [t],',
     'expectations: {it: it}, steps: [',
     step('done', exists('services', 'kubernetes')),
     step('early', `${exists('configmaps', 'a')}, solution: "kubectl create cm a\\nkubectl get cm"`),

@@ -1,9 +1,10 @@
 // Renders a beginner's course as a table: for each tutorial, whether it is learned, practiced and proven.
 import type { Translations } from '#practice/i18n/index.ts';
-import type { TutorialCount, TutorialStanding } from '#practice/progress/study/index.ts';
+import type { Readiness, TutorialCount, TutorialStanding } from '#practice/progress/study/index.ts';
 import { formatWeekday } from './dates.ts';
 import { renderMark } from './glyphs.ts';
-import type { TextStyle } from './textStyle.ts';
+import { countLevels } from './levels.ts';
+import { type TextStyle, wrapText } from './textStyle.ts';
 import { translateContent } from './titles.ts';
 import { alignRight, fitToWidth, truncateToWidth, widthOf } from './width.ts';
 
@@ -13,6 +14,19 @@ export const describeTutorialCount = ({ count, skipped, total }: TutorialCount, 
     skipped,
     total,
   });
+
+/** For the last tutorial's result: the levels of the skills in each domain, and what the plan has from now on. */
+export function renderCourseEnd({ domains, skills }: Readiness, { translations, width }: TextStyle): string[] {
+  const rows = domains.map(({ domain }) => ({
+    label: translations.format(`home.domains.${domain}`),
+    counts: translations.format('course.end.levels', countLevels(skills.filter((skill) => skill.domain === domain))),
+  }));
+  const labelWidth = Math.max(...rows.map(({ label }) => widthOf(label)));
+  const learned = rows.map(({ label, counts }) => `  ${fitToWidth(label, labelWidth)}  ${counts}`);
+  const outlook = wrapText(translations.format('course.end.outlook'), width - 2).map((line) => `  ${line}`);
+
+  return [...learned, '', ...outlook];
+}
 
 interface CourseRow {
   number: string;

@@ -29,7 +29,7 @@ export const formatGain = (gain: Gain, translations: Translations): string =>
 const labelOf = ({ kind, result }: Gain): string =>
   kind === 'repair' ? kind : kind === 'closedLoss' && result.kind === 'test' ? 'retest' : result.kind;
 
-const formatTitle = ({ kind, result: { id }, title }: Gain, translations: Translations): string =>
+const formatTitle = ({ result: { kind, id }, title }: Gain, translations: Translations): string =>
   kind === 'tutorial'
     ? translateContent(translations, `tutorialText.${id}.title`, title)
     : formatLabTitle({ id, title });

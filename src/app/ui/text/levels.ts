@@ -9,10 +9,11 @@ import { widthOf } from './width.ts';
 export const renderNamedCell = (kind: CellKind, { theme, translations }: TextStyle): string =>
   `${renderCell(kind, theme)} ${theme.quiet(translations.format(`map.cells.${kind}`))}`;
 
-export function describeLevelCounts({ skills }: Readiness, translations: Translations): string {
-  const counts = skillLevels.map((level) => [level, skills.filter((skill) => levelOf(skill) === level).length]);
-  return translations.format('progress.levels', Object.fromEntries(counts));
-}
+export const countLevels = (skills: Readiness['skills']): Record<string, number> =>
+  Object.fromEntries(skillLevels.map((level) => [level, skills.filter((skill) => levelOf(skill) === level).length]));
+
+export const describeLevelCounts = ({ skills }: Readiness, translations: Translations): string =>
+  translations.format('progress.levels', countLevels(skills));
 
 const formatShortName = (translations: Translations, skill: SkillChange): string =>
   translations.has(`skillNames.${skill.id}`)

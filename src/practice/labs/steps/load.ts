@@ -132,7 +132,6 @@ type Report = (message: string, ...path: SchemaValuePath) => void;
 function validateStepFields(step: Json, report: Report): void {
   const { checks, output = [], hints, challenge, solution, prepare = [], prediction } = step;
   if (!checks && output.length === 0) report('a step needs `checks` or `output`');
-  if (hints && challenge) report('a challenge cannot have `hints`', 'hints');
   if ((hints || challenge) && !solution) report('a step that hides its commands needs a `solution`');
 
   for (const [j, line] of prepare.entries())

@@ -25,6 +25,9 @@ const operators = Object.entries({
   'JSONPath filter': /\[\?\(/,
 });
 
+const extractOperators = (text: string): string[] =>
+  operators.flatMap(([name, pattern]) => (pattern.test(text) ? name : []));
+
 /** Returns the program of a command, and its flags as `COMMAND FLAG`. Each output format counts as a flag. */
 function extractFlags(line: string): string[] {
   const words = line
@@ -77,7 +80,7 @@ function extractSyntax(script: string): string[] {
       .join('\n')
       .split(/[|;&\n]| -- /)
       .flatMap(extractFlags),
-    ...operators.flatMap(([name, pattern]) => (pattern.test(code) ? name : [])),
+    ...extractOperators(code),
     ...types.flatMap((type) => findKind(type) ?? []),
     ...extractManifestKinds(code),
     ...(/\b(vim|sed -i|yq -i)\b/.test(code) ? ['vim'] : []),
@@ -117,7 +120,7 @@ function withoutScripting(script: string): string {
 /** The fields that a command writes with `--dry-run=client -o yaml`, so that the user does not have to know them. */
 const generatedFields: Readonly<Record<string, string>> = {
   'kubectl create Deployment': `.apiVersion .kind .metadata .spec metadata.name metadata.namespace metadata.labels
-    spec.replicas spec.selector selector.matchLabels spec.template template.metadata template.spec spec.containers
+    spec.replicas spec.strategy spec.selector selector.matchLabels spec.template template.metadata template.spec spec.containers
     containers.name containers.image`,
   'kubectl expose': 'spec.ports ports.port ports.targetPort ports.protocol',
   'kubectl create CronJob': 'spec.schedule spec.jobTemplate jobTemplate.spec',
@@ -159,6 +162,7 @@ function listTaught(tutorial: Tutorial): string[] {
   const manifests = steps.flatMap((step) => listShownManifests(tutorial, step));
   const taught = [
     ...syntax,
+    ...manifests.flatMap(extractOperators),
     ...[...listNamedFiles(tutorial, commands), ...manifests].flatMap(extractManifestKinds),
     ...withFragments([...commands, ...manifests].flatMap(extractFields).map(({ name }) => name)),
     ...withFragments(syntax.flatMap((name) => generatedFields[name]?.split(/\s+/) ?? [])),

@@ -22,7 +22,7 @@ export interface TutorialStep extends LabStep {
   title: string;
   explanation: string;
   diagram?: string;
-  live?: 'components' | 'connection' | 'scores' | 'logs';
+  live?: 'architecture' | 'components' | 'connection' | 'scores' | 'logs';
   prediction?: Prediction;
   challenge?: boolean;
   host?: string;
@@ -46,6 +46,8 @@ export interface Tutorial extends Lab {
   terms?: readonly string[];
   drills: readonly string[];
   lab: string;
+  test: readonly string[];
+  testChoices?: readonly string[];
   /** Set if lab.yaml names a `profile`. The tutorial then runs on a temporary cluster instead of the sandbox. */
   hasOwnCluster?: true;
   movedSteps?: Readonly<Record<string, string>>;

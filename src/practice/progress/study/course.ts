@@ -1,7 +1,7 @@
 // A beginner's course consists of units: a tutorial, its drills and its lab, and a test some days later.
-import { fnv32, type Instant } from '#lib/sim/index.ts';
+import type { Instant } from '#lib/sim/index.ts';
 import { findFollowUp } from '../../families/followUp.ts';
-import type { Lab, Syllabus, Tutorial } from '../../labs/index.ts';
+import type { Lab, Tutorial } from '../../labs/index.ts';
 import { listFinishTimes } from '../index.ts';
 import { dailyMinutesOf, finalDays, findExamDay } from './calendar.ts';
 import { retentionDays } from './history.ts';
@@ -10,8 +10,7 @@ import { retestDays } from './openLosses.ts';
 import { listPracticeDays } from './practiceDays.ts';
 import { sumOf } from './practiceLevel.ts';
 import { isFailure, isTestResult } from './results.ts';
-import { buildTask, generatedTasksOf, type TaskOutline } from './sources.ts';
-import { findTest, listTasksOfGoal } from './tests.ts';
+import { hasSubject, parseSubject } from './subjects.ts';
 import type { TaskResult } from './timeline.ts';
 import { listAvailableTutorials } from './vimLessons.ts';
 
@@ -49,9 +48,6 @@ export function listUnits(model: StudyModel): CourseUnit[] {
 export const isCurrentUnit = (model: StudyModel, { at, isPlanned }: CourseUnit): boolean =>
   isPlanned && at <= model.now && model.daysSince(at) <= retentionDays;
 
-/** The fault of the tutorial's lab, if that is an incident. */
-export const findLabFault = ({ lab }: Tutorial): string | undefined => /^incident\/(.+)/.exec(lab)?.[1];
-
 /** The lab of a tutorial, unless the user has solved it, or tried it since the time `since`. */
 export function findOpenLab(model: StudyModel, tutorial: Tutorial, since = model.now): Lab | undefined {
   const lab = findFollowUp(model.sources, tutorial);
@@ -59,13 +55,14 @@ export function findOpenLab(model: StudyModel, tutorial: Tutorial, since = model
   return isDone ? undefined : lab;
 }
 
-const sharesSkill = (tutorial: Tutorial, skills: readonly string[] = []): boolean =>
-  skills.some((skill) => tutorial.skills.includes(skill));
-
 /** The first day for the unit's test. */
 export const findTestDay = ({ sources }: StudyModel, { at }: CourseUnit): number => sources.day(at) + retestDays;
 
-/** One result settles the test of one unit. It counts a day early, so that the user can start on tomorrow's list. */
+/**
+ * A result on a subject of the unit's test settles it, and no other unit. The subjects that were saved with the tutorial
+ * come first, so that a unit keeps its standing if a later release changes its test. A result counts a day early, so that
+ * the user can start on tomorrow's list.
+ */
 export function matchUnitTests(model: StudyModel, units: readonly CourseUnit[]): Map<CourseUnit, TaskResult> {
   const { day } = model.sources;
   const unused = new Set(model.tasks.filter(isTestResult));
@@ -73,10 +70,15 @@ export function matchUnitTests(model: StudyModel, units: readonly CourseUnit[]):
 
   for (const unit of units.toSorted((a, b) => Number(b.isPlanned) - Number(a.isPlanned))) {
     const firstDay = findTestDay(model, unit) - 1;
-    const result = unused
-      .values()
-      .find((one) => one.at > unit.at && sharesSkill(unit.tutorial, one.skills) && day(one.at) >= firstDay);
-    if (!result || day(result.at) > day(unit.at) + retentionDays) continue;
+    const lastDay = day(unit.at) + retentionDays;
+    const later = [...unused].filter(({ at }) => at > unit.at);
+    const findResult = (names: readonly string[] = []): TaskResult | undefined =>
+      later.find(
+        ({ at, lab }) =>
+          names.some((name) => hasSubject(lab, parseSubject(name))) && day(at) >= firstDay && day(at) <= lastDay,
+      );
+    const result = findResult(model.progress.tutorials?.[unit.tutorial.id]?.test) ?? findResult(unit.tutorial.test);
+    if (!result) continue;
 
     unused.delete(result);
     matches.set(unit, result);
@@ -104,50 +106,6 @@ export function listUnitsToTest(model: StudyModel, units: readonly CourseUnit[])
 
   const settled = matchUnitTests(model, units);
   return due.filter((unit) => !settled.has(unit));
-}
-
-/** Building a task takes milliseconds, so only this many tasks of a goal are compared with the syllabus. */
-const maxBuiltTasks = 24;
-
-/** The tasks at exam level with the goal of the tutorial's lab. A written lab and an incident have none. */
-function* listTasksOnLab(model: StudyModel, { lab }: Tutorial, seed: number): Generator<TaskOutline> {
-  if (!generatedTasksOf(model.sources).families.some(({ id }) => lab.startsWith(`${id}/`))) return;
-
-  let count = 0;
-  for (const task of listTasksOfGoal(model, lab, 2, seed)) {
-    yield task;
-    count += 1;
-    if (count === maxBuiltTasks) return;
-  }
-}
-
-/**
- * A new task on the subject of the tutorial's lab, or else on one of its skills, that needs only the syllabus. The seeds
- * follow the tutorial instead of the week, so a search that succeeds in the proofs succeeds on every date.
- */
-export function findUnitTest(
-  model: StudyModel,
-  tutorial: Tutorial,
-  syllabus: Syllabus,
-  isFree: (task: TaskOutline) => boolean = () => true,
-): TaskOutline | undefined {
-  const seed = fnv32(`unit/${tutorial.id}`) % 1_000_000;
-  const accepts = (task: TaskOutline): boolean =>
-    sharesSkill(tutorial, task.skills) && !model.history.isRecent(task, model.dayStart) && isFree(task);
-  const isTaught = ({ id, skills = [] }: TaskOutline): boolean => {
-    if (skills.some((skill) => model.progressOf(skill).state === 'not-started')) return false;
-
-    const lab = buildTask(model.sources, id);
-    return !lab || syllabus.findLabGaps(lab).length === 0;
-  };
-
-  for (const task of listTasksOnLab(model, tutorial, seed)) if (accepts(task) && isTaught(task)) return task;
-  const allowsIncidents = findLabFault(tutorial) !== undefined;
-  for (const skill of tutorial.skills) {
-    const task = findTest(model, { skill, seed, syllabus, accepts, allowsIncidents });
-    if (task) return task;
-  }
-  return undefined;
 }
 
 /** The share of a day that tutorials take on average. It only predicts the end of the course. */

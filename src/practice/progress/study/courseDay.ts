@@ -1,7 +1,7 @@
 // The start of a beginner's day: one retest, the tests of earlier units, and then units in teaching order.
 import type { Tutorial } from '../../labs/index.ts';
 import { dailyMinutesOf } from './calendar.ts';
-import { type CourseUnit, findOpenLab, findUnitTest, isCurrentUnit, listUnits, listUnitsToTest } from './course.ts';
+import { type CourseUnit, findOpenLab, isCurrentUnit, listUnits, listUnitsToTest } from './course.ts';
 import type { DayList } from './dayList.ts';
 import { listSkippedRounds, planMissedRound, planTutorialRound } from './drillRounds.ts';
 import { listDueRetests } from './dueTests.ts';
@@ -13,6 +13,7 @@ import { explain, nameSkill } from './reasons.ts';
 import type { TaskOutline } from './sources.ts';
 import { hasSubject, sharesSubject } from './subjects.ts';
 import { listCopiedLabs } from './timeline.ts';
+import { findUnitTest } from './unitTests.ts';
 
 function addRetest(model: StudyModel, list: DayList): void {
   const [retest] = listDueRetests(model, { listTasks: () => list.listTasks(), fitsTest: () => true });
@@ -29,8 +30,9 @@ function addUnitTests(model: StudyModel, list: DayList, units: readonly CourseUn
     !model.losses.open.some(({ subject }) => hasSubject(task, subject)) &&
     !list.listTasks().some((other) => sharesSubject(other, task));
 
-  for (const { tutorial, at, isSkipped } of due) {
-    const task = findUnitTest(model, tutorial, syllabus, isFree);
+  for (const unit of due) {
+    const { tutorial, at, isSkipped } = unit;
+    const task = findUnitTest(model, unit, syllabus, isFree);
     const skill = model.skills.get(task?.skills?.find((id) => tutorial.skills.includes(id)) ?? '');
     if (!task || !skill) continue;
     if (!list.fits(task) && list.minutesOf('test') > 0) return;

@@ -1,17 +1,9 @@
 // How far a beginner has come with each tutorial: learned, practiced and proven. It builds no task, because Home shows it.
 import type { Tutorial } from '../../labs/index.ts';
-import {
-  type CourseUnit,
-  findLabFault,
-  findLastTestDay,
-  findTestDay,
-  isCurrentUnit,
-  listUnits,
-  matchUnitTests,
-} from './course.ts';
+import { type CourseUnit, findLastTestDay, findTestDay, isCurrentUnit, listUnits, matchUnitTests } from './course.ts';
 import type { StudyModel } from './model.ts';
 import { isFailure, isTestResult } from './results.ts';
-import { hasSubject, sharesSubject, toFaultSubject } from './subjects.ts';
+import { hasSubject, parseSubject, sharesSubject } from './subjects.ts';
 import type { TaskResult } from './timeline.ts';
 import { listAvailableTutorials } from './vimLessons.ts';
 
@@ -29,8 +21,7 @@ export interface TutorialStanding {
 }
 
 function findBestLab({ tasks }: StudyModel, tutorial: Tutorial): TaskResult['solved'] {
-  const fault = findLabFault(tutorial);
-  const subject = fault === undefined ? tutorial.lab : toFaultSubject(fault);
+  const subject = parseSubject(tutorial.lab);
   const solves = tasks.filter(({ kind, solved, lab }) => kind === 'lab' && solved && hasSubject(lab, subject));
   return (solves.find(({ solved }) => solved === 'alone') ?? solves[0])?.solved;
 }

@@ -117,8 +117,10 @@ const listFirstTutorialRuns = ({ sources, tutorialResults, progress, now }: Stud
 
 function listTutorialGains(model: StudyModel): Gain[] {
   const titles = new Map(model.sources.tutorials().map(({ id, title }) => [id, title]));
+  const wasHelped = ({ id, at }: PracticeResult): boolean =>
+    (model.progress.tutorials?.[id]?.challengeShownAt ?? Number.POSITIVE_INFINITY) <= at;
   return listFirstTutorialRuns(model).map((result) => ({
-    kind: 'tutorial',
+    kind: wasHelped(result) ? 'solvedWithHelp' : 'tutorial',
     result,
     title: titles.get(result.id) ?? result.id,
     day: dayOf(model, result),

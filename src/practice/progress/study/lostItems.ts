@@ -2,6 +2,7 @@
 import { fnv32 } from '#lib/sim/index.ts';
 import { parseGeneratedId } from '../../families/id.ts';
 import { buildTask, outlineDrawnTask, type TaskOutline } from './sources.ts';
+import { listChoices } from './subjects.ts';
 import type { TaskResult, TaskTimeline } from './timeline.ts';
 
 /** The number of seeds among which a retest is chosen. */
@@ -9,9 +10,6 @@ export const retestSeeds = 8000;
 
 /** The seeds follow the lost result, so that a retest stays the same task until it is taken. */
 export const findRetestSeed = (subject: string, { at }: TaskResult): number => fnv32(`${subject}/${at}`) % 1_000_000;
-
-/** The choices of a shape follow its family and its goal. */
-const listChoices = (shape = ''): string[] => shape.split('/').slice(2);
 
 /** A choice that has a check of its own shares its name: `spec.minReadySeconds` has the check `min-ready-seconds`. */
 function isCheckOfChoice(check: string, choice: string): boolean {

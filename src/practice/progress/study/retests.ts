@@ -1,33 +1,36 @@
 // Chooses the task that tests an open loss again: the same subject and the lost items, with other names and values.
 
 import { withoutComments } from '../../labs/difference.ts';
-import { drawIncident, isLikelyFirstFault } from '../../labs/incidents/draw.ts';
-import { formatIncidentId, type IncidentCatalog, type Lab, parseIncidentId } from '../../labs/index.ts';
+import { drawIncident } from '../../labs/incidents/draw.ts';
+import { type IncidentCatalog, type Lab, parseIncidentId, type Tutorial } from '../../labs/index.ts';
 import { fillPlaceholders } from '../../labs/values.ts';
-import {
-  findRetestSeed,
-  hasLostItems,
-  listMissingChoices,
-  repeatsAnswer,
-  retestSeeds,
-  splitChecks,
-} from './lostItems.ts';
+import { findRetestSeed, hasLostItems, listMissingChoices, repeatsAnswer, splitChecks } from './lostItems.ts';
 import type { StudyModel } from './model.ts';
 import type { OpenLoss } from './openLosses.ts';
+import { findBeginnerSyllabus, isTakingCourse } from './planItems.ts';
 import { buildTask, type TaskOutline } from './sources.ts';
 import { hasSubject } from './subjects.ts';
-import { findBest, findOpenTest, listTasksOfGoal } from './tests.ts';
+import { findBest, findOpenTest, isTaught, listIncidentsOfFault, listTasksOfGoal } from './tests.ts';
+import { hasOnlyTestChoices } from './unitTests.ts';
 
 /** A search tries `afterMatch` more tasks once enough have matched, and builds `built` tasks or `incidents` incidents. */
 const searchLength = { afterMatch: 20, built: 8, incidents: 12 };
 
 const findFirstSeed = ({ subject, result }: OpenLoss): number => findRetestSeed(subject, result);
 
+/** If a beginner has lost a task that could be the test of a tutorial, the retest is limited to the same choices. */
+function findLimitingTutorial({ progress, sources }: StudyModel, { subject, result }: OpenLoss): Tutorial | undefined {
+  if (progress.goal?.experience !== 'new' || result.lab.difficulty !== 2) return undefined;
+  return sources.tutorials().find((one) => one.test.includes(subject) && hasOnlyTestChoices(one, result.lab));
+}
+
 /** The tasks of the lost goal and level that the user has not met, up to a while after `isEnough`. */
 function listCandidates(model: StudyModel, loss: OpenLoss, isEnough: (task: TaskOutline) => boolean): TaskOutline[] {
   const tasks: TaskOutline[] = [];
+  const tutorial = findLimitingTutorial(model, loss);
   let end = Number.POSITIVE_INFINITY;
   for (const task of listTasksOfGoal(model, loss.subject, loss.result.lab.difficulty, findFirstSeed(loss))) {
+    if (tutorial && !hasOnlyTestChoices(tutorial, task)) continue;
     if (end === Number.POSITIVE_INFINITY && isEnough(task)) end = tasks.length + searchLength.afterMatch;
     if (tasks.push(task) > end) break;
   }
@@ -84,24 +87,23 @@ function describeSetting(catalog: IncidentCatalog, id: string, fault: string): (
     : [];
 }
 
-/** An incident with only the lost fault. Its ID has no layer, which would tell the user where to look. */
+/** An incident with only the lost fault. During the course, it prefers an application that needs nothing untaught. */
 function findIncidentRetest(model: StudyModel, loss: OpenLoss, fault: string): TaskOutline | undefined {
   const catalog = model.sources.incidents();
   const lost = describeSetting(catalog, loss.result.id, fault);
-  const listRepeats = ({ id }: TaskOutline): number[] =>
-    describeSetting(catalog, id, fault).map((part, i) => Number(part === lost[i]));
-  const first = findFirstSeed(loss);
+  const syllabus = isTakingCourse(model) ? findBeginnerSyllabus(model) : undefined;
+  const listFlaws = (task: TaskOutline): number[] => [
+    Number(syllabus !== undefined && !isTaught(model, task, syllabus)),
+    ...describeSetting(catalog, task.id, fault).map((part, i) => Number(part === lost[i])),
+  ];
 
-  const tasks: TaskOutline[] = [];
-  for (let seed = first; seed < first + retestSeeds && tasks.length < searchLength.incidents; seed++) {
-    if (!isLikelyFirstFault(catalog, { level: 1, seed }, fault)) continue;
-    const task = model.findOutline(formatIncidentId({ level: 1, seed }));
-    if (!task || task.faults?.[0] !== fault || model.history.hasMet(task.id)) continue;
-
-    tasks.push(task);
-    if (!listRepeats(task).includes(1)) break;
+  const candidates: { task: TaskOutline; flaws: number[] }[] = [];
+  for (const task of listIncidentsOfFault(model, fault, findFirstSeed(loss)).take(searchLength.incidents)) {
+    const flaws = listFlaws(task);
+    if (!flaws.includes(1)) return task;
+    candidates.push({ task, flaws });
   }
-  return findBest(tasks, listRepeats);
+  return findBest(candidates, ({ flaws }) => flaws)?.task;
 }
 
 /** A written lab is its own retest. So is a drawn task for which the search finds no other. */

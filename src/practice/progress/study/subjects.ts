@@ -5,6 +5,12 @@ export type SubjectSource = Pick<TaskOutline, 'id' | 'faults' | 'shape'>;
 
 export const toFaultSubject = (fault: string): string => `fault ${fault}`;
 
+/** The subject that a tutorial names: a written lab, FAMILY/GOAL or incident/FAULT. */
+export const parseSubject = (name: string): string => name.replace(/^incident\//, toFaultSubject(''));
+
+/** The choices of a shape follow its family and its goal. */
+export const listChoices = (shape = ''): string[] => shape.split('/').slice(2);
+
 /** The family and the goal, with which a shape starts. */
 export const goalOfShape = (shape: string): string => shape.split('/', 2).join('/');
 

@@ -1,6 +1,7 @@
 // Chooses tests: which skill needs one, and which generated task or incident tests it.
 import { fnv32, seededInt } from '#lib/sim/index.ts';
 import { formatGeneratedId, parseGeneratedId } from '../../families/id.ts';
+import { isLikelyFirstFault } from '../../labs/incidents/draw.ts';
 import { maxIncidentSeed } from '../../labs/incidents/id.ts';
 import {
   type ExamDomain,
@@ -32,8 +33,6 @@ interface TestSearch {
   syllabus?: Syllabus | undefined;
   /** The syllabus also allows incidents, and applies only to the first test of a skill. */
   isAfterCourse?: boolean;
-  /** The syllabus also allows incidents during the course. */
-  allowsIncidents?: boolean;
 }
 
 /** The number of seeds that a search tries for a test and for a new incident, and of tasks that it builds. */
@@ -63,6 +62,22 @@ export function* listTasksOfGoal(
     const task = model.findOutline(formatGeneratedId({ family, level, seed }));
     if (task && hasSubject(task, subject) && !model.history.hasMet(task.id)) yield task;
   }
+}
+
+/** The easy incidents with this fault that the user has not met. Their IDs have no layer, which would reveal where to look. */
+export function* listIncidentsOfFault(model: StudyModel, fault: string, first: number): Generator<TaskOutline> {
+  const catalog = model.sources.incidents();
+  for (let seed = first; seed < first + retestSeeds; seed++) {
+    if (!isLikelyFirstFault(catalog, { level: 1, seed }, fault)) continue;
+    const task = model.findOutline(formatIncidentId({ level: 1, seed }));
+    if (task?.faults?.[0] === fault && !model.history.hasMet(task.id)) yield task;
+  }
+}
+
+/** Whether the task needs only the syllabus. It builds the task, which takes milliseconds. */
+export function isTaught({ sources }: StudyModel, { id }: TaskOutline, syllabus: Syllabus): boolean {
+  const lab = buildTask(sources, id);
+  return !lab || syllabus.findLabGaps(lab).length === 0;
 }
 
 /**
@@ -101,7 +116,7 @@ function* listCandidates(model: StudyModel, search: TestSearch): Generator<TaskO
     ({ id, skills }) => id === family || skills.some((own) => own === skill),
   );
   const hasIncidents =
-    (!syllabus || search.isAfterCourse || search.allowsIncidents) &&
+    (!syllabus || search.isAfterCourse) &&
     model.skills.get(skill ?? '')?.domain === 'troubleshooting' &&
     model.sources.incidents().faults.some(({ skills }) => skills.some((own) => own === skill));
 
@@ -129,7 +144,7 @@ function* listTaughtCandidates(model: StudyModel, search: TestSearch, syllabus: 
   const isTested = (id: string): boolean => model.skills.get(id)?.tasks.some(({ kind }) => kind === 'test') === true;
   const shapes = new Set<string | undefined>();
   for (const task of listCandidates(model, search)) {
-    const { id, skills = [], faults, shape = faults?.join() } = task;
+    const { skills = [], faults, shape = faults?.join() } = task;
     if (search.isAfterCourse && skills.every(isTested)) {
       yield task;
       continue;
@@ -139,8 +154,7 @@ function* listTaughtCandidates(model: StudyModel, search: TestSearch, syllabus: 
     // A lab of the last days would teach exactly its own test.
     if (search.isAfterCourse && model.history.isRecent(task, model.dayStart)) continue;
 
-    const lab = buildTask(model.sources, id);
-    if (!lab || syllabus.findLabGaps(lab).length === 0) yield task;
+    if (isTaught(model, task, syllabus)) yield task;
     if (shapes.add(shape).size === searchLength.built) return;
   }
 }

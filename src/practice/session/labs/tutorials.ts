@@ -256,9 +256,27 @@ export class TutorialRunner {
   /** Completes the step for the user and opens the next one, if there is one. Otherwise like `restoreStep`. */
   skipStep(): boolean {
     const { lab, steps } = this.currentOnItsCluster();
-    if (!steps.done) return this.replayTo(lab, steps.page + 1);
+    if (!steps.done) {
+      const isComplete = this.replayTo(lab, steps.page + 1);
+      this.recordAnswer(lab, steps.page);
+      return isComplete;
+    }
     this.move(1);
     return true;
+  }
+
+  /** Call when the answer to the open step is shown. */
+  recordShownAnswer(): void {
+    const { lab, steps } = this.current();
+    this.recordAnswer(lab, steps.page);
+  }
+
+  /** With the answer to its challenge, a tutorial is a gain with help. */
+  private recordAnswer({ id, steps }: Tutorial, page: number): void {
+    if (page < steps.length) return;
+    this.store.changeProgress((draft) => {
+      ensureTutorialRecord(draft, id).challengeShownAt ??= this.store.now();
+    });
   }
 
   /** Opens the challenge, so that the user can pass it without the earlier steps. Otherwise like `restoreStep`. */

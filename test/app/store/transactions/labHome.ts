@@ -57,6 +57,7 @@ const tutorial: Tutorial = {
   summary: '',
   skills: [],
   drills: [],
+  test: [],
   lab: first.id,
   steps,
 };

@@ -11,7 +11,7 @@ import {
   readSkills,
   readTutorials,
 } from '#app/content/labs.ts';
-import type { Drill } from '#practice/labs/index.ts';
+import type { Drill, Tutorial } from '#practice/labs/index.ts';
 import { findOpenMiss, type GeneratedTaskSource, groupRunsByDrill } from '#practice/progress/study/index.ts';
 import type { StudySources } from '#practice/progress/study/sources.ts';
 import { isSprintDrill } from '#practice/progress/study/sprints.ts';
@@ -42,6 +42,14 @@ function select<Item extends { id: string }>(section: string, items: readonly It
   });
 }
 
+const shapesPerSkill = 8;
+
+/** The test of a tutorial is any task of the fake family of one of its skills. */
+const declareFakeTest = ({ skills }: Tutorial): Pick<Tutorial, 'test' | 'testChoices'> => ({
+  test: skills.map((skill) => `gen-${skill}/goal`),
+  testChoices: Array.from({ length: shapesPerSkill }, (_, i) => String(i)),
+});
+
 function selectFixedCatalog({ labs, drills, exams, incidents, pages, skills, tutorials }: StudyCatalog): StudyCatalog {
   return {
     labs: select('labs', labs),
@@ -54,11 +62,9 @@ function selectFixedCatalog({ labs, drills, exams, incidents, pages, skills, tut
     },
     pages: select('pages', pages),
     skills: select('skills', skills),
-    tutorials: select('tutorials', tutorials),
+    tutorials: select('tutorials', tutorials).map((tutorial) => ({ ...tutorial, ...declareFakeTest(tutorial) })),
   };
 }
-
-const shapesPerSkill = 8;
 
 /** One family for each skill that no incident tests, with IDs such as `gen-rbac-2-7`. The seed decides the shape. */
 function createFakeFamilies(skills: StudyCatalog['skills']): GeneratedTaskSource {

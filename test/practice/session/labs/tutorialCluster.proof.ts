@@ -13,7 +13,7 @@ import { createLabWorld } from '#practice/runner/world.ts';
 import { Session } from '#practice/session/index.ts';
 
 const source = `{kind: tutorial, id: own, order: 99, title: T, summary: T, minutes: 1, skills: [pods], drills: [d], lab: l,
-  kubernetes: current, profile: old, prepare: [kubectl create configmap prepared], steps: [
+  test: [t], kubernetes: current, profile: old, prepare: [kubectl create configmap prepared], steps: [
   {id: one, title: T, text: T, explanation: T, solution: kubectl get nodes, output: [node01]},
   {id: two, title: T, text: T, explanation: T, solution: kubectl get cm, output: [NAME], prepare: [kubectl create cm two]}]}`;
 

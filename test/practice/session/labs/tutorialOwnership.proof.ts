@@ -75,7 +75,7 @@ it.each([
   ],
   ['scheduling', 'kubectl label node node01 disk=nvme', 'Node node01 (label disk=nvme)'],
   ['first', 'kubectl cordon node02', 'Node node02 (cordon)'],
-  ['storage', 'echo mine > vault.yaml', 'base:/home/candidate/vault.yaml'],
+  ['pods', 'echo mine > sessions.yaml', 'base:/home/candidate/sessions.yaml'],
 ])('asks in the tutorial %s after `%s`', (id, line, name) => {
   const { type, tutorial } = openSandbox();
   type(line);

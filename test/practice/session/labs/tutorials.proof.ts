@@ -32,6 +32,7 @@ kind: tutorial
 skills: [pods]
 drills: [dr-scale]
 lab: web
+test: [gen-workloads/sidecar]
 expectations: {pods: some Pods}
 `;
 
@@ -258,7 +259,9 @@ it("sets up a step without advancing the sandbox's clock or recording an attempt
   expect(store.readProgress()).toEqual({
     ...createEmptyProgress(),
     walk: { walk: 'second', step: 'two', done: 'here', over: true },
-    tutorials: { second: { finishedAt: 5000, unitStartedAt: 5000, worked: { at: 5000, time: 0 } } },
+    tutorials: {
+      second: { finishedAt: 5000, unitStartedAt: 5000, test: ['gen-workloads/sidecar'], worked: { at: 5000, time: 0 } },
+    },
   });
 });
 
@@ -359,6 +362,7 @@ it('tests out of a tutorial only from its first step, and only once', () => {
   expect(store.readProgress().tutorials?.second).toEqual({
     testedOutAt: 5000,
     unitStartedAt: 5000,
+    test: ['gen-workloads/sidecar'],
     worked: { at: 5000, time: 0 },
   });
 });
@@ -379,7 +383,6 @@ it.each([
   ['output: [NAME]\n    background: setup.sh', 'unknown field background'],
   ['output: [NAME]\n    given: [web.yaml]', 'second/lab.yaml:6:13: files/web.yaml does not exist'],
   ['output: ["("]', 'second/lab.yaml:5:14: Invalid regular expression'],
-  ['output: [NAME]\n    hints: [Use get.]\n    challenge: true', 'a challenge cannot have `hints`'],
   [
     'checks: [{kind: object, resource: pods, conditions: [{that: "true", expect: other}]}]',
     '"other" is missing from `expectations`',

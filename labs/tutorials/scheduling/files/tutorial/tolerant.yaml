@@ -11,5 +11,6 @@ spec:
         - {name: nginx, image: 'nginx:1.27'}
       tolerations:
         - key: team
+          operator: Equal
           value: search
           effect: NoSchedule

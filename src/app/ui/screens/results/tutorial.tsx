@@ -1,6 +1,6 @@
 // The result of a tutorial: the skills that it has taught, the missed predictions, its commands, and what to do next.
 import type { Tutorial } from '#practice/labs/index.ts';
-import type { SkillChange } from '#practice/progress/study/index.ts';
+import type { Readiness, SkillChange } from '#practice/progress/study/index.ts';
 import { commandsOf } from '#practice/session/labs/steps.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { homeAction } from '../../frame/actions.ts';
@@ -8,7 +8,7 @@ import { useApp } from '../../frame/hooks.ts';
 import { Panel, panelRows } from '../../frame/panel.tsx';
 import { bodyHeight, Screen } from '../../frame/screen.tsx';
 import { Lines } from '../../frame/text.tsx';
-import { describeTutorialCount } from '../../text/course.ts';
+import { describeTutorialCount, renderCourseEnd } from '../../text/course.ts';
 import { formatSpokenDuration } from '../../text/duration.ts';
 import { renderSegments } from '../../text/glyphs.ts';
 import { hangIndent, type TextStyle, wrapText } from '../../text/textStyle.ts';
@@ -32,6 +32,8 @@ interface TutorialOutcome {
   skills: readonly SkillChange[];
   answers: PredictionAnswers;
   rows: readonly NextRow[];
+  /** Set if this was the last unfinished tutorial. */
+  courseEnd: Readiness | undefined;
 }
 
 const programs = ['kubectl', 'helm', 'kubeadm', 'etcdctl', 'etcdutl', 'crictl', 'systemctl'];
@@ -113,6 +115,7 @@ function TutorialResult({
   skills,
   answers,
   rows,
+  courseEnd,
   position,
 }: TutorialOutcome & { position: string }) {
   const app = useApp();
@@ -129,8 +132,10 @@ function TutorialResult({
   const summary: Summary = isSkipped
     ? { mark: 'passed', verdict: app.translate('result.skippedTutorial'), lines: [position] }
     : { mark: 'passed', verdict: finished, lines: [position], skills };
-  const heading = renderSummary(app, summary);
+  const courseSummary: Summary = { mark: 'passed', verdict: app.translate('course.end.verdict'), lines: [position] };
+  const heading = renderSummary(app, courseEnd ? courseSummary : summary);
   const panels = [
+    { title: app.translate('course.end.learned'), lines: courseEnd ? renderCourseEnd(courseEnd, style) : [] },
     { title: app.translate('result.missedPredictions'), lines: renderMissedPredictions(tutorial, answers, style) },
     { title: app.translate('result.commands'), lines: details },
   ];
@@ -162,9 +167,13 @@ export function finishTutorial(
   const { lab: tutorial, testOut } = session.tutorial.current();
   const isSkipped = testOut === 'chosen';
   const lost = listLostTaskRows(app, tutorial);
+  const before = session.progress.countTutorials();
   const isCleaned = session.tutorial.finish({ keepsObjects });
   const { skills } = session.progress.changesOf({ kind: 'tutorial', id: tutorial.id });
   const outcome = { tutorial, time, isCleaned, isSkipped, skills, answers, rows: listNextRows(app, tutorial, lost) };
-  const position = describeTutorialCount(session.progress.countTutorials(), app.deps.translations);
-  return { view: () => <TutorialResult {...outcome} position={position} /> };
+  const after = session.progress.countTutorials();
+  const position = describeTutorialCount(after, app.deps.translations);
+  const courseEnd =
+    before.count < after.count && after.count === after.total ? session.progress.readiness() : undefined;
+  return { view: () => <TutorialResult {...outcome} courseEnd={courseEnd} position={position} /> };
 }

@@ -78,10 +78,14 @@ function listRecoveryActions(app: App, shown: ShownStep, panes: Panes, skipTime:
   }
 
   const hint: Action = { name: 'lab.hint', key: 'hint', priority: 8, run: () => panes.showHelp(hintHelp(app, shown)) };
+  const showAnswer = (): void => {
+    runner.recordShownAnswer();
+    panes.showHelp(answerHelp(app, shown));
+  };
   const needsWhy = status.kind === 'stalled' || (status.kind === 'broken' && status.subject !== undefined);
   return [
     needsWhy ? whyAction(app, panes, 8, status.kind === 'broken' ? status.subject : undefined) : hint,
-    { name: 'lab.solution', key: 'solution', priority: 7, run: () => panes.showHelp(answerHelp(app, shown)) },
+    { name: 'lab.solution', key: 'solution', priority: 7, run: showAnswer },
     { ...skipAction, key: 'skip' },
   ];
 }

@@ -34,7 +34,7 @@ interface Scene {
 const boxes = { rows: 8, minWidth: 100 };
 
 /** In a small window, the terminal gives up rows for the picture until it has this many. */
-const minTerminalRows = 5;
+const minTerminalRows = { usual: 5, architecture: 4 };
 
 function useScene({ id, live }: ShownStep['step']): Scene | undefined {
   const { deps } = useApp();
@@ -50,7 +50,8 @@ function useScene({ id, live }: ShownStep['step']): Scene | undefined {
       const { etcd } = cluster.state;
       const { ranking, logRequest } = readObservations(cluster.state) ?? {};
       const lastRequest = live === 'logs' ? logRequest : cluster.state.lastRequest;
-      const steps = live === 'components' ? cache.of(cluster) : [];
+      const showsComponents = live === 'components' || live === 'architecture';
+      const steps = showsComponents ? cache.of(cluster) : [];
       if (opened.current?.id !== id)
         opened.current = {
           id,
@@ -61,7 +62,7 @@ function useScene({ id, live }: ShownStep['step']): Scene | undefined {
 
       const { revision, serial } = opened.current;
       const later = steps.filter((step) => step.revision > revision);
-      if (live === 'components') setScene({ id, activity: summarizeActivity(cluster, later, translations) });
+      if (showsComponents) setScene({ id, activity: summarizeActivity(cluster, later, translations) });
       else if (live === 'scores') setScene({ id, ranking: ranking === opened.current.ranking ? undefined : ranking });
       else setScene({ id, request: lastRequest?.serial === serial ? undefined : lastRequest });
     };
@@ -105,11 +106,17 @@ function renderRanking({ ranking }: Scene, { theme, translations }: TextStyle): 
   });
 }
 
+const toBoxes = ({ diagram }: ClusterActivity): LivePicture => ({
+  rows: boxes.rows,
+  isStacked: true,
+  view: () => <ComponentBoxes diagram={diagram} isShort />,
+});
+
 function choosePicture(scene: Scene, room: number, style: TextStyle): LivePicture | undefined {
   const { activity, request } = scene;
   const isWide = style.width >= boxes.minWidth;
   if (activity && room >= boxes.rows && isWide && fitsShortBoxes(activity.diagram, style.width))
-    return { rows: boxes.rows, isStacked: true, view: () => <ComponentBoxes diagram={activity.diagram} isShort /> };
+    return toBoxes(activity);
   const lines = activity
     ? renderRows(activity, style)
     : request
@@ -117,6 +124,12 @@ function choosePicture(scene: Scene, room: number, style: TextStyle): LivePictur
       : renderRanking(scene, style);
   if (lines.length === 0 || lines.length > room) return undefined;
   return { rows: lines.length, isStacked: true, view: () => <Lines lines={lines} /> };
+}
+
+/** The boxes introduce the components, so a narrow window has them too, although it cuts their text. */
+function chooseArchitecture({ activity }: Scene, room: number, { width }: TextStyle): LivePicture | undefined {
+  if (!activity?.rows.length || room < boxes.rows) return undefined;
+  return width < boxes.minWidth || fitsShortBoxes(activity.diagram, width) ? toBoxes(activity) : undefined;
 }
 
 /** Returns the picture if it fits below the whole text, and the panes with the rows that both need. */
@@ -137,8 +150,13 @@ export function useStepPicture(
     return stackRows({ ...demands, rows, share, usedRows: 0, isTaskWhole: false }).panel;
   };
   const usual = measureRoom(panes.share);
-  const most = panes.share === undefined ? rows - 5 - minTerminalRows - text : usual;
-  const picture = choosePicture(scene, usual, style) ?? choosePicture(scene, most, style);
+  const isArchitecture = step.live === 'architecture';
+  const terminalRows = isArchitecture ? minTerminalRows.architecture : minTerminalRows.usual;
+  const most = panes.share === undefined ? rows - 5 - terminalRows - text : usual;
+  const picture =
+    (isArchitecture ? chooseArchitecture(scene, most, style) : undefined) ??
+    choosePicture(scene, usual, style) ??
+    choosePicture(scene, most, style);
   if (!picture) return { panes };
 
   const live = { ...picture, isFullSize: step.live === 'scores' || step.live === 'logs' };
