@@ -86,6 +86,19 @@ export function matchUnitTests(model: StudyModel, units: readonly CourseUnit[]):
   return matches;
 }
 
+/** The subjects of the units whose test is still ahead. Another test on them would come too soon after the tutorial. */
+export function listAwaitedSubjects(model: StudyModel): string[] {
+  if (model.progress.goal?.experience !== 'new') return [];
+
+  const lastDay = findLastTestDay(model);
+  return listUnits(model)
+    .filter(
+      (unit) =>
+        isCurrentUnit(model, unit) && findTestDay(model, unit) > model.today && findTestDay(model, unit) <= lastDay,
+    )
+    .flatMap(({ tutorial }) => tutorial.test.map(parseSubject));
+}
+
 /** A preparation of this many minutes has time for both the tests of its last units and the skills that remain. */
 const fullPreparation = 24 * 60;
 

@@ -73,7 +73,9 @@ function addNewUnits(model: StudyModel, list: DayList, reserved: number): void {
     const round = planTutorialRound(model, tutorial);
     // Tests never stop the course. Only a day that is too short for both has either a lab or a tutorial.
     const isForced = i === 0 && (leftLabMinutes === 0 || leftLabMinutes + tutorial.minutes <= dailyMinutesOf(model));
-    if (!isForced && !fits(tutorial.minutes + round.minutes)) return;
+    // Tests and retests would otherwise cost a tutorial for the sake of a few minutes, so its drills may then run over.
+    const needed = tutorial.minutes + (list.minutesOf('test') > 0 ? 0 : round.minutes);
+    if (!isForced && !fits(needed)) return;
 
     list.items.push(planTutorial(tutorial));
     list.addRound(round);

@@ -1,5 +1,7 @@
 // The tests that are due today, in the order in which they get the day's time for tests.
+
 import { incidentMinutes } from '../../labs/index.ts';
+import { listAwaitedSubjects } from './course.ts';
 import type { StudyModel } from './model.ts';
 import { isRetestDue, type OpenLoss } from './openLosses.ts';
 import { findBeginnerSyllabus } from './planItems.ts';
@@ -42,7 +44,11 @@ export function* listDueRetests(model: StudyModel, day: PlannedDay): Generator<D
 export function* listDueTests(model: StudyModel, day: PlannedDay): Generator<DueTest> {
   const skills = rankSkillsForTest(model).filter((skill) => isTestDue(model, skill));
   const tested = new Set<string>();
-  const taken = [...model.losses.open.map(({ subject }) => subject), ...day.listTasks().flatMap(listSubjects)];
+  const taken = [
+    ...model.losses.open.map(({ subject }) => subject),
+    ...day.listTasks().flatMap(listSubjects),
+    ...listAwaitedSubjects(model),
+  ];
   const syllabus = skills.length > 0 ? findBeginnerSyllabus(model) : undefined;
   const accepts = (task: TaskOutline): boolean =>
     !task.skills?.some((id) => tested.has(id)) && !taken.some((subject) => hasSubject(task, subject));

@@ -15,6 +15,7 @@ import {
   skillLevels,
 } from '#practice/progress/study/index.ts';
 import { buildTask, outlineDrawnTask } from '#practice/progress/study/sources.ts';
+import { hasSubject, parseSubject } from '#practice/progress/study/subjects.ts';
 import { readBuiltInCatalog } from './catalog.ts';
 import { Student } from './student.ts';
 import { followPlan, OneSkillFailer, SubjectLearner, summarizeCourse, WeekendLearner } from './subjectLearner.ts';
@@ -163,7 +164,8 @@ it.each([
     const lab = findFollowUp(store, tutorial);
     const labDay = findDay(({ kind, id }) => kind !== 'test' && id === lab?.id);
     const isOnTopic = (item: PlanItem): boolean =>
-      unusedTests.has(item) && outlineDrawnTask(store, item.id)!.skills!.some((id) => tutorial.skills.includes(id));
+      unusedTests.has(item) &&
+      tutorial.test.some((name) => hasSubject(outlineDrawnTask(store, item.id)!, parseSubject(name)));
     const test = days
       .slice(day + 3, day + 8)
       .flatMap(({ items }) => items)

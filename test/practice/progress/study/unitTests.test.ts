@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { Syllabus, type Tutorial } from '#practice/labs/index.ts';
 import { upgradeProgressToFormat17 } from '#practice/progress/index.ts';
 import { mergeTutorialRecords } from '#practice/progress/stepPosition.ts';
+import { listAwaitedSubjects } from '#practice/progress/study/course.ts';
 import { listTutorialStandings, StudyModel } from '#practice/progress/study/index.ts';
 import { findUnitTest } from '#practice/progress/study/unitTests.ts';
 import { fixedCatalog } from './catalog.ts';
@@ -51,6 +52,18 @@ it('settles a unit only with a result on the subject of its test', () => {
 
   student.test('gen-deployments-2-1');
   expect(readProof(student)).toBe('won');
+});
+
+it("keeps the subject of a unit's test for its day", () => {
+  const student = new Student({}, { ...fixedCatalog, tutorials: [tutorial] });
+  student.progress.setGoal({ experience: 'new' });
+  student.complete({ kind: 'tutorial', id: tutorial.id });
+  const awaited = [2, 1].map((days) => {
+    student.sleep(days);
+    return listAwaitedSubjects(new StudyModel(student.store));
+  });
+
+  expect(awaited).toEqual([['gen-deployments/goal'], []]);
 });
 
 it("keeps a beginner's retest within the choices of the test", () => {
