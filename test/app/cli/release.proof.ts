@@ -50,7 +50,8 @@ it.each([
 });
 
 it('the setting applies after the variable, and a running exam keeps its version', () => {
-  const choose = (kubernetes: string): void => writeFileSync(join(home, 'preferences.json'), JSON.stringify({ kubernetes }));
+  const choose = (kubernetes: string): void =>
+    writeFileSync(join(home, 'preferences.json'), JSON.stringify({ kubernetes }));
   choose('1.38');
   expect(run('cka-lab', 'cluster new --profile plain --yes')).toContain('Kubernetes version: 1.38.');
   expect(run('cka-lab', 'cluster new --profile plain --yes', '1.36')).toContain('Kubernetes version: 1.36.');
