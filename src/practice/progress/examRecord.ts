@@ -1,7 +1,7 @@
 // The saved record of a finished exam: the score and the time for each task.
 import type { Hostnames } from '#cluster/profiles/names.ts';
 import type { Instant } from '#lib/sim/index.ts';
-import { hardExam } from '../labs/exams/plan.ts';
+import { hardExam, topicExamId } from '../labs/exams/plan.ts';
 import type { ExamDomain, PlaceholderValues } from '../labs/lab.ts';
 import type { CheckResult } from '../labs/score.ts';
 import type { SavedResult } from './attempt.ts';
@@ -84,8 +84,16 @@ export interface ExamRecord {
   notepad?: string;
 }
 
-/** The hard exam counts for skills, but not for the estimate, the verdict or the schedule of mock exams. */
 export const isHardExam = ({ exam }: Pick<ExamRecord, 'exam'>): boolean => exam === hardExam.id;
+
+export const isTopicExam = ({ exam }: Pick<ExamRecord, 'exam'>): boolean => exam === topicExamId;
+
+/**
+ * Whether the score says something about the real exam. Chosen topics would overrate the user, and a failed hard exam
+ * would underrate them. Both count only for skills and losses.
+ */
+export const isMeasurement = (exam: Pick<ExamRecord, 'exam' | 'score' | 'pass'>): boolean =>
+  !isTopicExam(exam) && (!isHardExam(exam) || exam.score >= exam.pass);
 
 /** Whether the task has earned points, or was displayed for at least a quarter of its target time. */
 export const hasPointsOrTime = ({ opened, points, time, minutes }: TaskRecord): boolean =>

@@ -6,6 +6,8 @@ export {
   type ExamRecord,
   hasPointsOrTime,
   isHardExam,
+  isMeasurement,
+  isTopicExam,
   type TaskRecord,
   wasAttempted,
   wasDisplayed,

@@ -4,7 +4,10 @@ import type { VersionedContent } from '../versionedContent.ts';
 
 export const generatedExamId = 'generated';
 
-/** It is harder than the real exam, so it is no evidence for the estimate, and does not replace a mock exam. */
+/** The ID with which every exam on chosen topics is saved. */
+export const topicExamId = 'topic';
+
+/** It is harder than the real exam, so it counts only if it is passed. */
 export const hardExam = { id: 'hard', title: 'Hard exam', tasks: 17 };
 
 export interface PlannedTask {

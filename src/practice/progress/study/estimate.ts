@@ -5,7 +5,7 @@ import { examDomains } from '../../labs/lab.ts';
 import type { Evidence } from './history.ts';
 import { dayLength } from './memory.ts';
 import { type SkillStanding, secondaryShare, sumOf } from './practiceLevel.ts';
-import { isFailure, type PracticeResult } from './results.ts';
+import { isFailure, type PracticeResult, weights } from './results.ts';
 
 export interface SkillEvidence extends Evidence {
   /** Main skill first. */
@@ -49,10 +49,20 @@ function fadeScore({ examScore, at }: Evidence, now: Instant): number {
   return examScore * (fading.floor + (1 - fading.floor) * 0.5 ** (days / fading.halfLifeDays));
 }
 
+/** The results at exam level. Those of one main skill together weigh at most as much as one exam task. */
+function limitSkillWeights(results: readonly SkillEvidence[]): SkillEvidence[] {
+  const atExamLevel = results.filter(({ isExamLevel }) => isExamLevel);
+  return [...Map.groupBy(atExamLevel, ({ skills }) => skills[0]).values()].flatMap((own) => {
+    const total = sumOf(own, ({ weight }) => weight);
+    return total > weights.exam ? own.map((one) => ({ ...one, weight: (one.weight * weights.exam) / total })) : own;
+  });
+}
+
 /** Each domain's mean at exam level, drawn toward the overall level. Many results in one domain do not dominate that. */
 function estimateDomainLevels(results: readonly SkillEvidence[], now: Instant): Map<ExamDomain, number> {
+  const limited = limitSkillWeights(results);
   const sums = examDomains.map((domain) => {
-    const own = results.filter(({ lab, isExamLevel }) => isExamLevel && lab.domain === domain);
+    const own = limited.filter(({ lab }) => lab.domain === domain);
     const weight = sumOf(own, (result) => result.weight);
     const total = sumOf(own, (result) => result.weight * fadeScore(result, now));
     return { domain, weight, total, scale: domainWeights[domain] / (weight + priorWeights.domain) };
@@ -148,7 +158,7 @@ export class Estimate {
   scoreOf(domain?: ExamDomain): ScoreRange {
     const points = this.reached * this.pointsWithoutTimeLimit(domain);
     const weight = domain ? domainWeights[domain] : 100;
-    const own = this.results.filter(({ isExamLevel, lab }) => isExamLevel && lab.domain === (domain ?? lab.domain));
+    const own = limitSkillWeights(this.results).filter(({ lab }) => lab.domain === (domain ?? lab.domain));
     // The number of equally weighted results that would be as informative.
     const tasks = sumOf(own, (one) => one.weight) ** 2 / sumOf(own, (one) => one.weight ** 2) || 1;
     // The variance is kept above zero for shares near 0 and 1.

@@ -3,7 +3,7 @@
 import type { Instant } from '#lib/sim/index.ts';
 import {
   type ExamRecord,
-  isHardExam,
+  isMeasurement,
   type LabAttempt,
   type TaskRecord,
   type UserProgress,
@@ -182,7 +182,7 @@ export class TaskHistory {
   }
 
   private addExam(exam: ExamRecord): void {
-    const decided = isHardExam(exam) ? [] : listDecidedTasks(exam);
+    const decided = isMeasurement(exam) ? listDecidedTasks(exam) : [];
     for (const task of exam.tasks) {
       const lab = this.outlineOf(task);
       const isNew = !task.seen && (!lab || this.lastMet(lab) === never);

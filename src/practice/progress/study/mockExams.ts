@@ -1,6 +1,6 @@
 // Schedules the placement test and the mock exams, and keeps the labs of a planned exam unseen.
 import { type ExamPlan, examMinutes } from '../../labs/index.ts';
-import { isHardExam } from '../index.ts';
+import { isMeasurement } from '../index.ts';
 import { isUnseenExam } from '../reservedExams.ts';
 import { dailyMinutesOf, finalDays, findExamDay, formatDay } from './calendar.ts';
 import { countCourseDays } from './course.ts';
@@ -55,7 +55,7 @@ function findShortExamDay(model: StudyModel, examDay: number, days: readonly num
   const start = Math.max(findFirstDay(model), examDay - finalDays);
   const length = examDay - start;
   const taken = model.pastExams.filter(
-    (exam) => !exam.practice && !isHardExam(exam) && exam.duration >= shortExam.minutes * 60_000,
+    (exam) => !exam.practice && isMeasurement(exam) && exam.duration >= shortExam.minutes * 60_000,
   );
   const isInFirstHalf = (day: number): boolean => day >= start && day <= start + length / 2;
   const hasExam = days.some(isInFirstHalf) || taken.some(({ at }) => model.sources.day(at) >= start);
@@ -98,7 +98,7 @@ export function needsPlacementTest(model: StudyModel): boolean {
   const { goal, exams } = model.progress;
   const hasExperience = goal?.experience === 'some' || goal?.experience === 'exam-soon';
   const hasPracticed = model.tasks.some((task) => !model.wasDoneToday(task));
-  const isMeasured = !exams.every(isHardExam) || model.estimate.results.length > 0;
+  const isMeasured = exams.some(isMeasurement) || model.estimate.results.length > 0;
   return hasExperience && !isMeasured && !hasPracticed && findExamDay(model) !== model.today;
 }
 

@@ -7,6 +7,7 @@ import { computePace, Estimate, isTimed, type SkillEvidence } from './estimate.t
 import { never, TaskHistory } from './history.ts';
 import { type LossHistory, traceLosses } from './openLosses.ts';
 import { computeSkillStandings, type SkillResult, type SkillStanding, secondaryShare, sumOf } from './practiceLevel.ts';
+import { omitLowerBounds } from './requirements.ts';
 import {
   isFailure,
   listDrillResults,
@@ -75,7 +76,6 @@ export class StudyModel implements TaskTimeline {
       });
     this.tasks = markSolves(this, tasks);
 
-    this.evidence = this.history.evidence.map((result) => ({ ...result, skills: this.skillsOf(result.lab) }));
     const drillSkills = new Map(sources.drills().map(({ id, skills }) => [id, skills]));
     this.drillResults = listDrillResults(progress.drills, sources.drills(), now).map((result) => ({
       ...result,
@@ -99,6 +99,9 @@ export class StudyModel implements TaskTimeline {
     this.skills = new Map(computeSkillStandings(sources.skills(), results, dayStart).map((skill) => [skill.id, skill]));
     this.labStandings = computeLabStandings(this.tasks, dayStart);
     this.losses = traceLosses(this);
+
+    const evidence = this.history.evidence.map((result) => ({ ...result, skills: this.skillsOf(result.lab) }));
+    this.evidence = omitLowerBounds(this, evidence);
     this.estimate = this.estimateWith(({ withdrawn }) => !withdrawn);
 
     const timed = this.tasks.filter((task) => !task.isRepeat && isTimed(task));

@@ -2,13 +2,21 @@
 import type { Instant } from '#lib/sim/index.ts';
 import { domainWeights, type ExamDomain } from '../../labs/index.ts';
 import { examDomains } from '../../labs/lab.ts';
-import { type ExamRecord, isHardExam, listFinishTimes, type TaskRecord } from '../index.ts';
-import type { Estimate } from './estimate.ts';
-import type { StudyModel } from './model.ts';
-import { sumOf } from './practiceLevel.ts';
+import { type ExamRecord, isHardExam, isMeasurement, listFinishTimes, type TaskRecord } from '../index.ts';
+import { Estimate, type SkillEvidence } from './estimate.ts';
+import type { TaskHistory } from './history.ts';
+import { type SkillStanding, sumOf } from './practiceLevel.ts';
 import { isAbandoned, ranOutOfTime } from './scoring.ts';
-import type { TaskResult } from './timeline.ts';
+import type { TaskResult, TaskTimeline } from './timeline.ts';
 import { listAvailableTutorials } from './vimLessons.ts';
+
+/** The part of the study model that these rules read. */
+interface MeasuredTimeline extends TaskTimeline {
+  readonly pastExams: readonly ExamRecord[];
+  readonly skills: ReadonlyMap<string, SkillStanding>;
+  readonly history: TaskHistory;
+  readonly estimate: Estimate;
+}
 
 export const passMark = 66;
 
@@ -39,7 +47,7 @@ export const countDifferentTasks = (tasks: readonly Pick<TaskResult, 'id'>[]): n
   new Set(tasks.map(({ id }) => id)).size;
 
 /** The placement test gives an estimate even if the user skips a task, or has no time left for it. */
-function listUnreachedDomains(model: StudyModel, { results }: Estimate): ExamDomain[] {
+function listUnreachedDomains(model: MeasuredTimeline, { results }: Estimate): ExamDomain[] {
   const exam = model.pastExams.findLast(
     ({ exam, startedAt }) => exam === placementTest.id && results.some((one) => one.startedAt === startedAt),
   );
@@ -49,7 +57,7 @@ function listUnreachedDomains(model: StudyModel, { results }: Estimate): ExamDom
   return isTaken ? exam.tasks.filter(isUnreached).map(({ domain }) => domain) : [];
 }
 
-function listMissingResults(model: StudyModel, estimate: Estimate): ReadinessGap[] {
+function listMissingResults(model: MeasuredTimeline, estimate: Estimate): ReadinessGap[] {
   const unreached = listUnreachedDomains(model, estimate);
   const known = new Set([...unreached, ...estimate.results.map(({ lab }) => lab.domain)]);
   const domains = examDomains.filter((domain) => !known.has(domain));
@@ -59,7 +67,7 @@ function listMissingResults(model: StudyModel, estimate: Estimate): ReadinessGap
 }
 
 /** A beginner's tests cover only what has been taught, so they would overrate the rest. An exam's tasks cover everything. */
-function listMissingTutorials(model: StudyModel, { evidence }: Estimate, at: Instant): ReadinessGap[] {
+function listMissingTutorials(model: MeasuredTimeline, { evidence }: Estimate, at: Instant): ReadinessGap[] {
   const { progress, sources, tutorialResults } = model;
   if (progress.goal?.experience !== 'new') return [];
   if (evidence.filter(({ kind }) => kind === 'exam').length >= minEstimateTasks) return [];
@@ -74,13 +82,24 @@ function listMissingTutorials(model: StudyModel, { evidence }: Estimate, at: Ins
 }
 
 /** What an estimate needs. `at` is the time of an earlier one. */
-export const listMissingEvidence = (model: StudyModel, estimate = model.estimate, at = model.now): ReadinessGap[] => [
-  ...listMissingTutorials(model, estimate, at),
-  ...listMissingResults(model, estimate),
-];
+export const listMissingEvidence = (
+  model: MeasuredTimeline,
+  estimate = model.estimate,
+  at = model.now,
+): ReadinessGap[] => [...listMissingTutorials(model, estimate, at), ...listMissingResults(model, estimate)];
+
+/** A passed hard exam is a lower bound, which could lower an estimate. It is evidence only if there was none before it. */
+export function omitLowerBounds(model: MeasuredTimeline, evidence: readonly SkillEvidence[]): readonly SkillEvidence[] {
+  return model.progress.exams.filter(isHardExam).reduce((kept, { startedAt, at }) => {
+    const earlier = kept.filter((one) => !one.withdrawn && one.at < at);
+    const estimate = new Estimate([...model.skills.values()], earlier, at);
+    const hadEstimate = listMissingEvidence(model, estimate, at).length === 0;
+    return hadEstimate ? kept.filter((one) => one.kind !== 'exam' || one.startedAt !== startedAt) : kept;
+  }, evidence);
+}
 
 /** The domains in which the estimate lacks a test, the largest first. */
-export function listLackingDomains(model: StudyModel): ExamDomain[] {
+export function listLackingDomains(model: MeasuredTimeline): ExamDomain[] {
   const [gap] = listMissingResults(model, model.estimate);
   const isLacking = (domain: ExamDomain): boolean =>
     gap?.kind === 'domains'
@@ -96,12 +115,12 @@ const countMinutes = ({ score, pass, time, duration }: ExamRecord): number =>
   (score >= pass ? duration : time) / 60_000;
 
 /** The latest exams that add up to the required minutes must be passed, both as a whole and in their unseen tasks. */
-export function listMissingExams(model: StudyModel): ReadinessGap[] {
+export function listMissingExams(model: MeasuredTimeline): ReadinessGap[] {
   const unseenIn = ({ tasks }: ExamRecord): TaskRecord[] =>
     tasks.filter((task) => !model.history.seenInExams.has(task));
   const qualifies = (exam: ExamRecord): boolean =>
     !exam.practice &&
-    !isHardExam(exam) &&
+    isMeasurement(exam) &&
     exam.at <= model.now &&
     model.daysSince(exam.at) <= requiredExams.days &&
     !isAbandoned(exam) &&

@@ -12,7 +12,13 @@ import {
   type Lab,
 } from '../../labs/index.ts';
 import { addCheckPoints, addTaskPoints, roundToTenth, type TaskWithPoints } from '../../progress/examPoints.ts';
-import { type ExamRecord, isHardExam, type TaskRecord, type UserProgress, wasAttempted } from '../../progress/index.ts';
+import {
+  type ExamRecord,
+  isMeasurement,
+  type TaskRecord,
+  type UserProgress,
+  wasAttempted,
+} from '../../progress/index.ts';
 import { estimateScoreAt, isExamTaskRepaired, type ScoreRange } from '../../progress/study/index.ts';
 import type { FaultChain, SavedDiagnosis } from '../../review/record.ts';
 import { buildExamAdvice, type ReportCause } from './advice.ts';
@@ -134,7 +140,7 @@ export function buildExamReport(
   // The model has its own copy of the progress.
   const { history, progress: copy } = sources.model;
   const seen = new Set(copy.exams[at]?.tasks.filter((task) => history.seenInExams.has(task)).map(({ n }) => n));
-  const estimate = isHardExam(record) ? undefined : estimateScoreAt(sources.model, record.at);
+  const estimate = isMeasurement(record) ? estimateScoreAt(sources.model, record.at) : undefined;
   return {
     number: at + 1,
     ...rest,

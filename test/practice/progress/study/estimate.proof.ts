@@ -63,7 +63,7 @@ it('practice neither gives an estimate nor moves one', () => {
   expect(scoreOf(student)).toEqual(before);
 });
 
-it('the hard exam proves skills, but is neither evidence nor the recent exam', () => {
+it('a failed hard exam proves skills, but is neither evidence nor the recent exam', () => {
   const student = testEachDomain(testEachDomain(new Student()));
   const countProven = (): number =>
     student.progress.readiness().skills.filter(({ state }) => state === 'proven').length;
@@ -71,6 +71,7 @@ it('the hard exam proves skills, but is neither evidence nor the recent exam', (
   expect(before.gaps).toContain('exam-minutes');
 
   student.takeExam('hard', 100);
+  student.store.changeProgress((draft) => Object.assign(draft.exams[0]!, { score: 60 }));
 
   expect({ score: scoreOf(student), gaps: gapsOf(student) }).toEqual({ score: before.score, gaps: before.gaps });
   expect(countProven()).toBeGreaterThan(before.proven);

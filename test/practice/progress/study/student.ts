@@ -197,7 +197,7 @@ export class Student {
           title: exam,
           seed: 1,
           practice: false,
-          ...(['placement', 'hard'].includes(exam) && { part: true }),
+          ...(['placement', 'hard', 'topic'].includes(exam) && { part: true }),
           ...times,
           score,
           pass: 66,
