@@ -208,6 +208,21 @@ export function exam(build) {
   ];
 }
 
+export function topicSet(build) {
+  const measure = (command) =>
+    repeat(5, () => {
+      const result = build.measure(`cka-lab exam start ${command}`);
+      build.run('cka-lab exam cancel');
+      return result;
+    });
+  return [
+    ratioRow('start a generated exam', measure('generated')),
+    ratioRow('start a set of ten on gateway', measure('gateway --tasks 10')),
+    ratioRow('start a set of ten on affinity', measure('affinity --tasks 10')),
+    ratioRow('start a set of ten on troubleshooting', measure('troubleshooting --tasks 10')),
+  ];
+}
+
 export function startup(build) {
   const measure = (command) => repeat(7, () => build.measure(command));
   return [

@@ -21,6 +21,7 @@ import {
   resume,
   scale,
   startup,
+  topicSet,
   why,
 } from './commands.mjs';
 import { controlPlane } from './controlPlane.mjs';
@@ -53,6 +54,7 @@ const scenarios = {
   'generated-tasks': generatedTasks,
   incidents,
   exam,
+  'topic-set': topicSet,
   'first-start': firstStart,
   startup,
   resume,

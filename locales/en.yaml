@@ -317,6 +317,7 @@ result:
     changed: 'Estimate {before} → {after}'
   finish: Finish this task from where you stopped
   startLab: Start this task as a lab
+  reread: 'Read the tutorial: {title}'
   lesson: 'New to you? Learn it: {title}'
   dayDone: Today's list is done
   leftToday: '{count} min left today'
@@ -333,6 +334,7 @@ result:
       failed:
         one: 'Not passed: {count} point short'
         other: 'Not passed: {count} points short'
+      set: points in this set
       none: points in your first exam
     solved: '{count} of {total} tasks solved in {minutes} min'
     taskCount:
@@ -407,11 +409,13 @@ map:
   drills:
     one: '{count} short, timed task'
     other: '{count} short, timed tasks'
+  set: Five new tasks, timed
   test: A new task, without help
   moreLabs:
     one: '{count} more lab'
     other: '{count} more labs'
   advice:
+    set: These tasks can prove the skill, but do not change your estimate.
     tutorial: Start with the tutorial.
     lab: Next, solve a lab on your own.
     test: 'Next, take a test. It counts toward your estimate.'
@@ -549,7 +553,8 @@ report:
   change: '{change} compared with your previous exam'
   started: started {at}, seed {seed}
   lateWork: The changes that you made after the time was up did not count.
-  hard: The hard exam counts neither toward your estimate nor as your recent exam.
+  hard: A hard exam that is not passed changes neither your estimate nor your recent exam.
+  hardPassed: A passed hard exam counts as your recent exam, and never lowers your estimate.
   allSeen: You had seen every task before, so this exam does not affect your estimate.
   someSeen: You had seen {seen} of the {total} tasks before. You earned {score}% of the other tasks' points.
   pointsOf: '{earned} of {weight}'
@@ -930,6 +935,9 @@ sentences:
   oneLabMatches: 'You requested {tasks} tasks, but only 1 lab matches your selection.'
   fewLabsMatch: 'You requested {tasks} tasks, but only {labs} labs match your selection.'
   fewMinutes: 'You requested {minutes} minutes, but the matching labs fill only {filled}.'
+  fewTopicTasks: 'This topic has too few different tasks, so the set has only {tasks}.'
+  seenTopicTasks: 'You have seen {tasks} of these tasks before, apart from their names and values.'
+  setOffer: 'For new tasks on this topic, run `cka-lab exam start {topic}`.'
   noGeneratedTasks: 'There are no generated tasks for {domains}.'
   noLabsForExam: 'No labs are available for this exam.'
   examInProgress: 'An exam is already in progress. Run `cka-lab exam status` to view it, `cka-lab exam finish` to finish it, or `cka-lab exam cancel` if you have not begun.'
@@ -965,8 +973,10 @@ docs:
     services-networking: 'Services & Networking'
     storage: 'Storage'
     troubleshooting: 'Troubleshooting'
+    tutorials: 'Tutorials'
   saved: 'Saved to {path}.'
   busy: The terminal is busy, so the commands were not pasted.
+  tutorialTitle: 'Tutorial: {title}'
   closed: Press F8 to open the pages for this task.
   memorize: The real exam's documentation lacks this, so memorize it.
   closedSection: Closed in tests and exams, because the real exam's documentation lacks it.
@@ -1636,6 +1646,7 @@ labs:
     easy: easy
     exam: exam
     hard: hard
+  set: 'Five new tasks, timed: {topic}'
   aboutGenerated: Each task is generated, with a goal and a starting state that you have not seen. It has three levels, and can also be taken as a test.
   placeholder: type a topic, such as pvc
   all: all
@@ -1674,6 +1685,7 @@ dashboard:
 
 # The tutorial screens. The English text of each tutorial is in labs/tutorials/, whose README explains how to translate it.
 tutorial:
+  scrollUp: Scroll up to see the whole output.
   type: 'Type the command after the `$` in the terminal, and press Enter:'
   wait: 'This step completes by itself. Press {menuKey} k to skip the wait.'
   already: 'This step is already complete. Press Enter to continue.'
@@ -1781,6 +1793,11 @@ exam:
       other: 'ONLY {count} MINUTES LEFT'
     over: TIME IS UP
   version: Kubernetes v{version} (change in Settings).
+  caveats:
+    topic: Tasks on a topic of your choice can prove skills, but do not change your estimate.
+    hard: It counts only if you pass, and never lowers your estimate.
+    seen: You have seen most of its tasks, so it is not your recent exam, and only the new tasks count toward your estimate.
+    practice: An exam that can be paused does not count as your recent exam.
   tooMuchWork: The tasks need more time than you have, so choose what to skip.
   browser:
     advice: As in the real exam, look things up on kubernetes.io, starting from each task's links.
@@ -1800,7 +1817,7 @@ exam:
       test: One new task on the skill that most needs a test. It counts toward your estimate.
       placement: A few short tasks from different domains show where to start.
       generated: The tasks are new every time.
-      hard: '{tasks} new, difficult tasks. They need more time than you have, so choose what to skip. It does not affect your estimate.'
+      hard: '{tasks} new, difficult tasks. They need more time than you have, so choose what to skip. It counts only if you pass.'
       fixed: '{tasks} tasks.'
       unseen: '{tasks} reserved tasks. They become labs after you finish this exam. Take it last.'
       replaced:
@@ -1808,17 +1825,14 @@ exam:
         other: '{tasks} tasks. {count} unavailable labs are replaced from the same domain.'
       report: Open the report of this exam.
   custom:
-    labs:
-      one: '{count} lab'
-      other: '{count} labs'
     size:
       one: '{count} task in {minutes} minutes.'
       other: '{count} tasks in {minutes} minutes.'
     shortened:
-      one: '{count} task in {minutes} minutes. No more labs match your selection.'
-      other: '{count} tasks in {minutes} minutes. No more labs match your selection.'
+      one: '{count} task in {minutes} minutes. No more tasks match your selection.'
+      other: '{count} tasks in {minutes} minutes. No more tasks match your selection.'
     noFailedLabs: You have no failed labs to retry with these options.
-    noLabs: No lab of these topics fits in the time limit.
+    noLabs: No task on these topics fits in the time limit.
   customIntro: >-
     Select the topics for your exam, or leave them all unselected to include every topic.
     The time limit matches the pace of the real exam.

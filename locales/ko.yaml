@@ -280,6 +280,7 @@ result:
     changed: '예상 점수 {before} → {after}'
   finish: 멈춘 곳에서 이 문제 마무리하기
   startLab: 이 문제를 랩으로 시작하기
+  reread: '튜토리얼 읽기: {title}'
   lesson: '처음이라면 먼저 배우세요: {title}'
   dayDone: 오늘 할 일을 모두 마쳤습니다
   leftToday: '오늘 {count}분 남음'
@@ -295,6 +296,7 @@ result:
         other: '{count}점 차로 합격'
       failed:
         other: '불합격: {count}점 부족'
+      set: 이 세트의 점수
       none: 첫 시험 점수
     solved: '{minutes}분 동안 {total}문제 중 {count}문제 해결'
     taskCount:
@@ -361,10 +363,12 @@ map:
     lostPoints: 감점됨
   drills:
     other: 짧은 시간제한 문제 {count}개
+  set: 시간제한이 있는 새 문제 5개
   test: 도움 없이 푸는 새 문제
   moreLabs:
     other: 랩 {count}개 더 보기
   advice:
+    set: 역량을 입증할 수 있지만 예상 점수에는 반영되지 않습니다.
     tutorial: 튜토리얼로 시작하세요.
     lab: 다음으로, 혼자서 랩을 해결하세요.
     test: '다음으로, 테스트를 치르세요. 예상 점수에 반영됩니다.'
@@ -498,7 +502,8 @@ report:
   change: 이전 시험 대비 {change}점
   started: '{at} 시작, 시드 {seed}'
   lateWork: 시간이 끝난 뒤에 변경한 내용은 채점에 반영되지 않았습니다.
-  hard: 고난도 시험은 예상 점수에 반영되지 않고 최근 시험으로도 치지 않습니다.
+  hard: 합격하지 못한 고난도 시험은 예상 점수에 반영되지 않고 최근 시험으로도 치지 않습니다.
+  hardPassed: 합격한 고난도 시험은 최근 시험으로 인정되며, 예상 점수를 낮추지 않습니다.
   allSeen: 모든 문제를 이미 본 적이 있어 이 시험은 예상 점수에 반영되지 않습니다.
   someSeen: 문제 {total}개 중 {seen}개는 전에 본 문제입니다. 나머지 문제에서는 배점의 {score}%를 받았습니다.
   pointsOf: '{earned}/{weight}'
@@ -856,6 +861,9 @@ sentences:
   oneLabMatches: '문제 {tasks}개를 요청했지만 조건에 맞는 랩은 1개뿐입니다.'
   fewLabsMatch: '문제 {tasks}개를 요청했지만 조건에 맞는 랩은 {labs}개뿐입니다.'
   fewMinutes: '{minutes}분을 요청했지만 조건에 맞는 랩은 {filled}분 분량뿐입니다.'
+  fewTopicTasks: '이 주제에는 서로 다른 문제가 적어 {tasks}개만 나옵니다.'
+  seenTopicTasks: '이 중 {tasks}개는 이름과 값만 다를 뿐 전에 본 문제입니다.'
+  setOffer: '이 주제의 새 문제를 풀려면 `cka-lab exam start {topic}` 명령을 실행하세요.'
   noGeneratedTasks: '{domains} 영역에는 생성형 문제가 없습니다.'
   noLabsForExam: '이 시험에 사용할 수 있는 랩이 없습니다.'
   examInProgress: '이미 진행 중인 시험이 있습니다. 먼저 그 시험을 끝내세요. 아직 풀지 않았다면 `cka-lab exam cancel`로 취소할 수 있습니다.'
@@ -890,8 +898,10 @@ docs:
     services-networking: '서비스와 네트워킹'
     storage: '스토리지'
     troubleshooting: '트러블슈팅'
+    tutorials: '튜토리얼'
   saved: '저장 위치: {path}'
   busy: 터미널이 사용 중이어서 명령을 붙여 넣지 못했습니다.
+  tutorialTitle: '튜토리얼: {title}'
   closed: F8을 누르면 이 문제의 문서가 열립니다.
   memorize: 실제 시험의 문서에는 없는 내용이므로 외워 두세요.
   closedSection: 실제 시험의 문서에는 없는 내용이므로 테스트와 시험에서는 닫혀 있습니다.
@@ -1544,6 +1554,7 @@ labs:
     easy: 쉬움
     exam: 실전
     hard: 어려움
+  set: '시간제한이 있는 새 문제 5개: {topic}'
   aboutGenerated: 처음 보는 목표와 시작 상태로 문제가 매번 새로 생성됩니다. 난이도는 세 가지이며, 테스트로 풀 수도 있습니다.
   placeholder: '주제 입력(예: 파드, pvc)'
   all: 전체
@@ -1579,6 +1590,7 @@ dashboard:
   details: 세부 정보
 
 tutorial:
+  scrollUp: 출력 전체는 위로 스크롤해 보세요.
   type: '`$` 뒤의 명령을 터미널에 입력하고 Enter를 누르세요:'
   wait: '이 단계는 저절로 완료됩니다. {menuKey} k를 누르면 기다리지 않고 넘어갑니다.'
   already: '이미 완료된 단계입니다. Enter를 눌러 계속하세요.'
@@ -1684,6 +1696,11 @@ exam:
   intro: 문제마다 클러스터가 따로 있습니다. 시험을 마치면 채점되며, 합격선은 66점입니다.
   closedDocs: 실제 시험의 문서에 없는 절은 앱의 문서에서도 닫힙니다.
   version: 쿠버네티스 v{version} (설정에서 변경).
+  caveats:
+    topic: 직접 고른 주제의 문제는 역량을 입증할 수 있지만 예상 점수에는 반영되지 않습니다.
+    hard: 합격해야만 반영되며, 예상 점수를 낮추지 않습니다.
+    seen: 대부분 이미 본 문제이므로 최근 시험으로 치지 않고, 새 문제만 예상 점수에 반영됩니다.
+    practice: 일시 정지할 수 있는 시험은 최근 시험으로 치지 않습니다.
   tooMuchWork: 다 풀기에는 시간이 부족하니 건너뛸 문제를 고르세요.
   browser:
     advice: 실제 시험처럼 각 문제의 링크에서 시작해 kubernetes.io에서 자료를 찾으세요.
@@ -1701,17 +1718,16 @@ exam:
       test: 테스트가 가장 필요한 역량의 새 문제 하나입니다. 예상 점수에 반영됩니다.
       placement: 여러 영역의 짧은 문제로 어디서부터 시작할지 알아봅니다.
       generated: 문제는 매번 새로 만들어집니다.
-      hard: '새로 만든 어려운 문제 {tasks}개입니다. 다 풀기에는 시간이 부족하니 건너뛸 문제를 고르세요. 예상 점수에는 반영되지 않습니다.'
+      hard: '새로 만든 어려운 문제 {tasks}개입니다. 다 풀기에는 시간이 부족하니 건너뛸 문제를 고르세요. 합격해야만 반영됩니다.'
       fixed: 문제 {tasks}개.
       unseen: '예약된 문제 {tasks}개입니다. 이 시험을 마치면 랩이 됩니다. 마지막에 치르세요.'
       replaced: 문제 {tasks}개. 사용할 수 없는 랩 {count}개는 같은 영역의 랩으로 대체됩니다.
       report: 이 시험의 보고서를 엽니다.
   custom:
-    labs: 랩 {count}개
     size: 문제 {count}개, {minutes}분.
-    shortened: 문제 {count}개, {minutes}분. 선택한 조건에 맞는 랩이 더 없습니다.
+    shortened: 문제 {count}개, {minutes}분. 선택한 조건에 맞는 문제가 더 없습니다.
     noFailedLabs: 이 조건으로 다시 풀 랩이 없습니다.
-    noLabs: 이 주제에는 제한 시간 안에 풀 수 있는 랩이 없습니다.
+    noLabs: 이 주제에는 제한 시간 안에 풀 수 있는 문제가 없습니다.
   customIntro: 시험 주제를 선택하세요. 선택하지 않으면 모든 주제가 포함됩니다. 제한 시간은 실제 시험의 속도에 맞춰집니다.
   practiceMode: 일시 정지 허용
   failedOnly: 지난번에 완전히 풀지 못한 랩만

@@ -95,6 +95,7 @@ exams:
   hard: 고난도 시험
   random: 무작위 모의고사
   custom: 맞춤 시험
+  topic: 주제별 새 문제
   placement: 첫 시험
 skills:
   inspect-resources: 오브젝트와 이벤트 확인

@@ -28,7 +28,7 @@ export const renderRows = (shown: ShownStep, translations: Translations): string
 /** Returns the code in an explanation that is only in output above the window, unless it says to scroll up. */
 function listScrolledOff(tutorial: Tutorial, results: ProofResults): string[] {
   return tutorial.steps.flatMap((step, i) => {
-    if (/scroll up/i.test(step.explanation)) return [];
+    if (step.scrollUp) return [];
     const { transcript = [] } = results.find(({ name }) => name === `step ${i + 1}, solution`) ?? {};
     const rows = transcript
       .map((line) => (line.startsWith('$ ') ? ' '.repeat(`candidate@base:~${line}`.length) : line))

@@ -207,13 +207,12 @@ steps:
         conditions:
           - {that: 'size(objects) == 0', expect: none}
     explanation: >-
-      Nothing replaced the Pods, and Live shows no controller activity. `kubectl get deployment hello`
-      even reports `3/3`, because a controller also writes that status. When objects are stored but have no effect,
-      check the controller manager.
+      No controller has replaced the Pods. `kubectl get deployment hello` even reports `3/3`, because a controller also
+      writes that status. When objects are stored but have no effect, check the controller manager.
   - id: resume
     title: Start the controllers
     live: components
-    text: Start the controller manager again, and watch Live.
+    text: Start the controller manager again.
     host: any
     hints:
       - Move its manifest back to `/etc/kubernetes/manifests`.

@@ -32,10 +32,10 @@ steps:
     wrong:
       all: kubectl api-resources -o name
     output: ['^nodes$', '(?<![\s\S])(?![\s\S]*^pods$)']
+    scrollUp: true
     explanation: >-
-      Each full name has the form `PLURAL.GROUP`. One of them is `customresourcedefinitions`. A
-      CustomResourceDefinition (CRD) adds a type to this list. The Gateway API is installed as a set of CRDs. Scroll up
-      to see the whole output.
+      Each full name has the form `PLURAL.GROUP`. One of them is `customresourcedefinitions`. A CustomResourceDefinition
+      (CRD) adds a type to this list. The Gateway API is installed as a set of CRDs.
   - id: unknown
     title: An unknown kind
     text: >-
@@ -61,10 +61,11 @@ steps:
         name: backups.ops.example.com
         conditions:
           - {that: 'object.spec.names.kind == "Backup"', expect: defined}
+    scrollUp: true
     explanation: >-
       The name of a CRD must be `PLURAL.GROUP`. `scope` is `Namespaced` or `Cluster`. Each version has a schema, which
       lists the fields with their types and rules. Objects are saved in the one version that has `storage: true`.
-      Objects of the new kind are called custom resources. Scroll up to see the whole output.
+      Objects of the new kind are called custom resources.
   - id: explain
     title: Read its documentation
     text: kubectl treats the new kind like a built-in one. Print the documentation of the field `spec.keep` of a Backup.

@@ -74,10 +74,11 @@ steps:
       - In `/etc/kubernetes/pki/etcd`, repeat the previous command, and replace `member list`.
     solution: sudo etcdctl --cacert ca.crt --cert server.crt --key server.key endpoint status --cluster -w table
     output: ['172\.30\.1\.4:2379', '\btrue\b']
+    scrollUp: true
     explanation: >-
       One member has `true` in the column IS LEADER. If the table wraps, this is the first `true` or `false` of each
       row. The leader commits a write only when a majority of the members have stored it. This majority is called the
-      quorum. For three members, it is two. Scroll up to see the whole output.
+      quorum. For three members, it is two.
   - id: save
     title: Take a snapshot
     text: >-

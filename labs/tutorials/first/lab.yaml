@@ -162,8 +162,8 @@ steps:
             expect: moved
     explanation: >-
       Pods never move between nodes. The hello Pod on node01 was deleted, a controller created a replacement, and the
-      scheduler assigned it to node02. The output also lists system Pods, which Live omits. You could now shut down
-      node01 without affecting the application.
+      scheduler assigned it to node02. The output also lists the node's system Pods. You could now shut down node01
+      without affecting the application.
   - id: uncordon
     title: Uncordon the node
     live: components

@@ -68,11 +68,11 @@ steps:
         name: app
         conditions:
           - {that: 'object.metadata.name == "app"', expect: route}
+    scrollUp: true
     explanation: >-
       `parentRefs` names the Gateway, and `hostnames` the hosts. In each rule, `matches` selects requests, and
-      `backendRefs` names a Service and its port. The core path types are `PathPrefix` and `Exact`, and a match can also test
-      `headers`. A rule without `matches` matches every request, but the most specific rule wins. Scroll up
-      to see the whole output.
+      `backendRefs` names a Service and its port. The core path types are `PathPrefix` and `Exact`, and a match can also
+      test `headers`. A rule without `matches` matches every request, but the most specific rule wins.
   - id: request
     title: Test the route
     live: connection
@@ -85,8 +85,8 @@ steps:
       root: "curl -H 'Host: app.example' http://172.30.1.200/"
     output: ['^green$']
     explanation: >-
-      `/beta` and the paths below it go to `green`, and all other paths go to `blue`. In Live, the HTTPRoute takes
-      effect at the hop Gateway. The hop Route is the node's IP route to the Pod.
+      `/beta` and the paths below it go to `green`, and all other paths go to `blue`. The Gateway's proxy applies the
+      HTTPRoute. The request then follows the node's IP route to the Pod.
   - id: orphan
     title: A route that does nothing
     text: >-
@@ -97,9 +97,10 @@ steps:
       - Use `kubectl describe httproute`.
     solution: kubectl describe httproute news
     output: ['pubilc']
+    scrollUp: true
     explanation: >-
       There is no status at all, so no controller has processed this route. Look at `Parent Refs`: the name of the
-      Gateway is misspelled. The API server does not check references. Scroll up to see the whole output.
+      Gateway is misspelled. The API server does not check references.
   - id: attach
     title: Fix the parent
     text: Attach `news` to the Gateway `public`, and describe the route again.
@@ -116,10 +117,11 @@ steps:
         name: news
         conditions:
           - {that: 'parentRefs(object).exists(p, p.namespace == object.metadata.namespace && p.name == "public")', expect: attached}
+    scrollUp: true
     explanation: >-
       The status now has two conditions. `Accepted` is `True`, so the route is attached. `ResolvedRefs` is `False`, with
       the reason `BackendNotFound`. To patch a kind from an add-on instead of editing it, add `--type=merge`. Such a
-      patch replaces each list as a whole. Scroll up to see the whole output.
+      patch replaces each list as a whole.
   - id: backend
     title: Fix the backend
     live: connection

@@ -47,9 +47,10 @@ steps:
       for this installation.
     solution: helm template card lab/postcard --set replicaCount=2
     output: ['^kind: Deployment', 'replicas: 2']
+    scrollUp: true
     explanation: >-
       These are ordinary manifests, and the Deployment has `replicas: 2`. Nothing was installed. To save them, redirect
-      the output with `>`. Scroll up to see the whole output.
+      the output with `>`.
     diagram: |
       templates ──┐
                   ├──> manifests ──> API server

@@ -96,10 +96,11 @@ steps:
       Describe the Pod `web`.
     solution: kubectl describe pod web -n bookshop
     output: ['^Name: +web$', '^Events:']
+    scrollUp: true
     explanation: >-
       Read the Events at the end first. The scheduler assigned the Pod to a node, and the kubelet on that node pulled
-      (downloaded) the image and started the container. When a Pod does not start, the reason is usually here. Scroll
-      up to the Pod's node, labels, image, and state.
+      (downloaded) the image and started the container. When a Pod does not start, the reason is usually here. The lines
+      above them have the Pod's node, labels, image, and state.
   - id: logs
     title: Read the logs
     text: >-

@@ -237,10 +237,11 @@ steps:
               "kube-controller-manager" in host.processes &&
               host.processes["kube-controller-manager"].flags["cluster-cidr"] == "10.244.0.0/16"
             expect: range
+    scrollUp: true
     explanation: >-
       The output names each phase. kubeadm checked the host (`preflight`), created the certificates and kubeconfig
       files, wrote the static Pod manifests, and installed CoreDNS and kube-proxy. `sudo kubeadm reset` undoes `init` or
-      `join` on a host, including a failed attempt. Scroll up to see the whole output.
+      `join` on a host, including a failed attempt.
   - id: kubeconfig
     title: Configure kubectl
     text: >-

@@ -52,10 +52,11 @@ steps:
       - Print the file `kustomization.yaml` in that directory with `cat`.
     solution: cat tutorial/wiki/dev/kustomization.yaml
     output: ['^namePrefix: dev-']
+    scrollUp: true
     explanation: >-
       The path in `resources` is relative to this file. `namespace`, `namePrefix`, and `labels` apply to all objects,
       and `includeTemplates` also labels the Pods. `replicas` selects a workload by its name in the base. `images`
-      selects by the name of the image, not of the container. Scroll up to see the whole output.
+      selects by the name of the image, not of the container.
     diagram: |2
              ┌──> dev ───> dev-wiki in wiki-dev
       base ──┤

@@ -115,8 +115,8 @@ steps:
         conditions:
           - {that: 'object.status.phase == "Running"', expect: running}
     explanation: >-
-      The kubelet found the file and started the container. Live shows that the scheduler was not
-      involved. To change or delete a static Pod, you edit or remove (`rm`) its file.
+      The kubelet found the file and started the container. The scheduler was not involved. To change or delete a static
+      Pod, you edit or remove (`rm`) its file.
   - id: container
     title: Find its container
     text: Find the container `beacon` without kubectl.

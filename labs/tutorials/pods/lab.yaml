@@ -193,10 +193,11 @@ steps:
       -  restartPolicy: Always
       +  restartPolicy: Never
     output: ['pod updates may not change fields']
+    scrollUp: true
     explanation: >-
       The lines with `-` and `+` show the rejected change. Most of a Pod's `spec` is immutable: it cannot change after
       the Pod is created. The error starts with `pod updates may not change fields other than` the image and a few
-      others. Scroll up to see that line.
+      others.
   - id: replace
     title: Replace the Pod
     text: To change an immutable field, delete the Pod and create it again. `replace --force` does both.

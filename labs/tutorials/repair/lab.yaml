@@ -50,11 +50,12 @@ steps:
     host: controlplane
     solution: sudo crictl ps -a --state exited
     output: ['Exited +kube-apiserver']
+    scrollUp: true
     explanation: >-
       The container `kube-apiserver` starts and exits, and ATTEMPT counts its restarts. The kubelet has therefore
       accepted the manifest, and the program itself fails. The ID changes with every restart. The scheduler and the
       controller manager exited too, but only because they lost the API server. The `install-cni` containers are init
-      containers, which exit normally. Scroll up to see the whole output.
+      containers, which exit normally.
   - id: logs
     title: Read its log
     text: Find out why the container `kube-apiserver` exited.

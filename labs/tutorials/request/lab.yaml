@@ -29,8 +29,7 @@ steps:
           - {that: 'true', expect: created}
     explanation: >-
       Each row after the first is a change to the Pod. Two rows look the same if the changed field has no column. The
-      components use watches too: each one sees a change, acts on it, and writes the result back. Live shows their
-      order.
+      components use watches too: each one sees a change, acts on it, and writes the result back.
   - id: events
     title: Name the components
     text: A component records what it has done in an Event. List the Events with the component that reported each one.

@@ -45,8 +45,7 @@ steps:
     output: ['^Soup of the day']
     explanation: >-
       The Pod responded. All Pods share one network, across nodes and namespaces. A network plugin, which is Flannel in
-      this cluster, provides it. Live shows the path of the request: a bridge connects Pods on the same node, and a
-      tunnel connects nodes.
+      this cluster, provides it. A bridge connects Pods on the same node, and a tunnel connects nodes.
   - id: expose
     title: Create a Service
     live: components

@@ -94,10 +94,10 @@ steps:
         conditions:
           - {that: 'volumes(object).exists(v, v.claimName == "notes")', expect: mounted}
           - &running {that: 'object.status.phase == "Running"', expect: running}
+    scrollUp: true
     explanation: >-
-      `volumes` refers to the PVC, and names the volume `data`. `volumeMounts` makes that volume appear in the
-      container at `/mnt`. A Pod never refers to a PV directly, so the same manifest works with any kind of storage.
-      Scroll up to see the whole manifest.
+      `volumes` refers to the PVC, and names the volume `data`. `volumeMounts` makes that volume appear in the container
+      at `/mnt`. A Pod never refers to a PV directly, so the same manifest works with any kind of storage.
   - id: bound
     title: The PVC is bound
     text: List the PersistentVolumes (`pv`).

@@ -246,10 +246,10 @@ steps:
     host: any
     solution: ssh controlplane sudo kubeadm certs check-expiration
     output: ['^CERTIFICATE +EXPIRES']
+    scrollUp: true
     explanation: >-
       The certificates are valid for one year, and the CAs for ten. If the certificate `apiserver` expires, no client
       can connect. `kubeadm certs renew NAME` renews one certificate, and `kubeadm certs renew all` renews all of them.
-      Scroll up to see the whole output.
   - id: renew
     title: Renew a certificate
     text: Renew the certificate `apiserver` on controlplane.

@@ -114,11 +114,11 @@ steps:
       - Use `kubectl get cj` with `-o yaml`.
     solution: kubectl get cj tick -o yaml
     output: ['jobTemplate:', 'name: tick$']
+    scrollUp: true
     explanation: >-
       A CronJob contains a Job template, which contains a Pod template. In the outer `spec`, `concurrencyPolicy` applies
       if the previous Job is still running: `Allow` runs both, `Forbid` skips the new one, and `Replace` stops the old
-      one. `successfulJobsHistoryLimit` and `failedJobsHistoryLimit` set how many finished Jobs are kept. Scroll up
-      to see the whole output.
+      one. `successfulJobsHistoryLimit` and `failedJobsHistoryLimit` set how many finished Jobs are kept.
     diagram: |
       spec                  CronJob: schedule
       └ jobTemplate.spec    Job: backoffLimit
@@ -235,11 +235,11 @@ steps:
         conditions:
           - {that: 'object.spec.replicas == 3', expect: statefulset}
           - {that: 'replicas(object).ready == 3', expect: ready}
+    scrollUp: true
     explanation: >-
       The Pods started one after another. `volumeClaimTemplates` created a PVC for each. `serviceName` names a headless
       Service (`clusterIP: None`), which gives each Pod its own DNS name, such as `queue-0.queue`. A replacement Pod
-      gets the same name and the same PVC. In a file, `---` separates objects. Scroll up to see the whole
-      output.
+      gets the same name and the same PVC. In a file, `---` separates objects.
   - id: shrink
     title: Scale it down
     live: components

@@ -16,8 +16,7 @@ steps:
       `--namespaced=false`와 `-o name`을 함께 사용하세요.
     explanation: >-
       전체 이름의 형식은 `PLURAL.GROUP`입니다. 그중에 `customresourcedefinitions`가 있습니다.
-      커스텀리소스데피니션(CRD)은 이 목록에 타입을 추가합니다. 게이트웨이 API도 이 방식으로 설치됩니다. 출력 전체는
-      위로 스크롤해 보세요.
+      커스텀리소스데피니션(CRD)은 이 목록에 타입을 추가합니다. 게이트웨이 API도 이 방식으로 설치됩니다.
   unknown:
     title: 알 수 없는 종류
     text: >-
@@ -32,9 +31,9 @@ steps:
     text: >-
       `Backup`의 CRD를 읽고 적용하세요.
     explanation: >-
-      CRD의 이름은 `PLURAL.GROUP`이어야 합니다. `scope`는 `Namespaced` 또는 `Cluster`입니다.
-      버전마다 필드의 타입과 규칙을 나열한 스키마가 있고, 오브젝트는 `storage: true`인 한 버전으로 저장됩니다. 새 종류의
-      오브젝트를 커스텀 리소스라고 합니다. 출력 전체는 위로 스크롤해 보세요.
+      CRD의 이름은 `PLURAL.GROUP`이어야 합니다. `scope`는 `Namespaced` 또는 `Cluster`입니다. 버전마다 필드의 타입과
+      규칙을 나열한 스키마가 있고, 오브젝트는 `storage: true`인 한 버전으로 저장됩니다. 새 종류의 오브젝트를 커스텀
+      리소스라고 합니다.
   explain:
     title: 문서 읽기
     text: kubectl은 새 종류를 내장 종류와 똑같이 다룹니다. Backup의 `spec.keep` 필드 문서를 출력하세요.

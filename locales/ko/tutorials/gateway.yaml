@@ -22,10 +22,9 @@ steps:
     title: HTTPRoute 연결하기
     text: 이 라우트는 `app.example`의 요청을 두 서비스로 보냅니다.
     explanation: >-
-      `parentRefs`는 게이트웨이를, `hostnames`는 호스트를 지정합니다. 각 규칙에서 `matches`는 요청을
-      선택하고 `backendRefs`는 서비스와 포트를 지정합니다. 주요 경로 타입은 `PathPrefix`와 `Exact`이고
-      `headers`로 헤더도 검사할 수 있습니다. `matches`가 없는 규칙은 모든 요청에 맞지만 가장 구체적인 규칙이
-      우선합니다. 출력 전체는 위로 스크롤해 보세요.
+      `parentRefs`는 게이트웨이를, `hostnames`는 호스트를 지정합니다. 각 규칙에서 `matches`는 요청을 선택하고
+      `backendRefs`는 서비스와 포트를 지정합니다. 주요 경로 타입은 `PathPrefix`와 `Exact`이고 `headers`로 헤더도 검사할
+      수 있습니다. `matches`가 없는 규칙은 모든 요청에 맞지만 가장 구체적인 규칙이 우선합니다.
   request:
     title: 라우트 테스트하기
     text: >-
@@ -33,8 +32,8 @@ steps:
     hints: >-
       `curl -H 'Host: app.example'`에 첫 번째 규칙의 경로를 사용하세요.
     explanation: >-
-      `/beta`와 그 하위 경로는 `green`으로, 나머지 경로는 모두 `blue`로 갑니다. 실시간 패널에서 HTTPRoute는 게이트웨이
-      구간에 적용됩니다. 라우트 구간은 파드로 가는 노드의 IP 라우트입니다.
+      `/beta`와 그 하위 경로는 `green`으로, 나머지 경로는 모두 `blue`로 갑니다. HTTPRoute는 게이트웨이의 프록시가
+      적용합니다. 그다음 요청은 노드의 IP 라우트를 따라 파드로 갑니다.
   orphan:
     title: 동작하지 않는 라우트
     text: >-
@@ -43,8 +42,8 @@ steps:
     hints: >-
       `kubectl describe httproute`를 사용하세요.
     explanation: >-
-      상태가 아예 없으므로 어떤 컨트롤러도 이 라우트를 처리하지 않았습니다. `Parent Refs`를 보면 게이트웨이 이름에 오타가
-      있습니다. API 서버는 참조를 검사하지 않습니다. 출력 전체는 위로 스크롤해 보세요.
+      상태가 아예 없으므로 어떤 컨트롤러도 이 라우트를 처리하지 않았습니다. `Parent Refs`를 보면 게이트웨이 이름에
+      오타가 있습니다. API 서버는 참조를 검사하지 않습니다.
   attach:
     title: 부모 참조 고치기
     text: >-
@@ -52,10 +51,9 @@ steps:
     hints: >-
       `kubectl edit httproute news`로 `parentRefs`의 이름을 고치세요.
     explanation: >-
-      이제 상태에 컨디션이 두 개 있습니다. `Accepted`가 `True`이므로 라우트가 연결되었습니다.
-      `ResolvedRefs`는 `False`이고 이유는 `BackendNotFound`입니다. 애드온의 종류를 편집하지 않고
-      패치하려면 `--type=merge`를 추가하세요. 이 패치는 리스트를 통째로 교체합니다. 출력 전체는 위로 스크롤해
-      보세요.
+      이제 상태에 컨디션이 두 개 있습니다. `Accepted`가 `True`이므로 라우트가 연결되었습니다. `ResolvedRefs`는
+      `False`이고 이유는 `BackendNotFound`입니다. 애드온의 종류를 편집하지 않고 패치하려면 `--type=merge`를 추가하세요.
+      이 패치는 리스트를 통째로 교체합니다.
   backend:
     title: 백엔드 고치기
     text: >-

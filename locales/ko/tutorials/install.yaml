@@ -78,9 +78,9 @@ steps:
       `kubeadm init`은 이 호스트를 컨트롤 플레인 노드로 만듭니다. `--pod-network-cidr`은 파드 IP 주소의 범위로, 파드
       네트워크의 범위와 같아야 합니다. 아래 값은 Flannel의 기본값입니다.
     explanation: >-
-      출력에 각 단계가 표시됩니다. kubeadm은 호스트를 점검하고(`preflight`), 인증서와 kubeconfig 파일,
-      스태틱 파드 매니페스트를 만들고, CoreDNS와 kube-proxy를 설치했습니다. `sudo kubeadm reset`은
-      실패한 시도를 포함하여 호스트의 `init`이나 `join`을 되돌립니다. 출력 전체는 위로 스크롤해 보세요.
+      출력에 각 단계가 표시됩니다. kubeadm은 호스트를 점검하고(`preflight`), 인증서와 kubeconfig 파일, 스태틱 파드
+      매니페스트를 만들고, CoreDNS와 kube-proxy를 설치했습니다. `sudo kubeadm reset`은 실패한 시도를 포함하여 호스트의
+      `init`이나 `join`을 되돌립니다.
   kubeconfig:
     title: kubectl 설정하기
     text: >-

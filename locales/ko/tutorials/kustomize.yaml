@@ -24,10 +24,9 @@ steps:
       오버레이를 읽어 보세요.
     hints: 그 디렉터리의 `kustomization.yaml`을 `cat`으로 출력하세요.
     explanation: >-
-      `resources`의 경로는 이 파일 기준의 상대 경로입니다. `namespace`, `namePrefix`, `labels`는
-      모든 오브젝트에 적용되고, `includeTemplates`는 파드에도 레이블을 붙입니다. `replicas`는 베이스에서의
-      이름으로 워크로드를 선택합니다. `images`는 컨테이너 이름이 아니라 이미지 이름으로 선택합니다. 출력 전체는 위로
-      스크롤해 보세요.
+      `resources`의 경로는 이 파일 기준의 상대 경로입니다. `namespace`, `namePrefix`, `labels`는 모든 오브젝트에
+      적용되고, `includeTemplates`는 파드에도 레이블을 붙입니다. `replicas`는 베이스에서의 이름으로 워크로드를
+      선택합니다. `images`는 컨테이너 이름이 아니라 이미지 이름으로 선택합니다.
   preview:
     title: 오버레이 미리 보기
     text: 오버레이를 적용하지 말고 빌드만 하세요.

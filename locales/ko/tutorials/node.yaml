@@ -56,8 +56,8 @@ steps:
     hints: >-
       `sudo`로 파일을 `/etc/kubernetes/manifests/`에 복사하세요.
     explanation: >-
-      kubelet이 파일을 발견하고 컨테이너를 시작했습니다. 실시간 화면을 보면 스케줄러는 관여하지 않았습니다. 스태틱
-      파드를 변경하거나 삭제하려면 파일을 편집하거나 제거(`rm`)합니다.
+      kubelet이 파일을 발견하고 컨테이너를 시작했습니다. 스케줄러는 관여하지 않았습니다. 스태틱 파드를 변경하거나
+      삭제하려면 파일을 편집하거나 제거(`rm`)합니다.
   container:
     title: 컨테이너 찾기
     text: kubectl 없이 `beacon` 컨테이너를 찾으세요.

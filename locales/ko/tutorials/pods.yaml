@@ -106,8 +106,7 @@ steps:
       `vim`으로 파일을 편집하고 `kubectl apply -f`를 다시 실행하세요.
     explanation: >-
       `-`와 `+`가 붙은 줄이 거부된 변경입니다. 파드의 `spec`은 대부분 불변이어서 생성한 뒤에는 바꿀 수 없습니다. 오류의
-      첫 줄인 `pod updates may not change fields`는 이미지 등 몇몇 필드만 변경할 수 있다는 뜻입니다. 그
-      줄은 위로 스크롤해 보세요.
+      첫 줄인 `pod updates may not change fields`는 이미지 등 몇몇 필드만 변경할 수 있다는 뜻입니다.
   replace:
     title: 파드 교체하기
     text: >-

@@ -55,7 +55,6 @@ steps:
     explanation: >-
       `volumes`는 PVC를 참조하고 볼륨 이름을 `data`로 정합니다. `volumeMounts`는 그 볼륨을 컨테이너의 `/mnt`에
       마운트합니다. 파드는 PV를 직접 참조하지 않으므로 어떤 스토리지에서도 같은 매니페스트를 사용할 수 있습니다.
-      매니페스트 전체는 위로 스크롤해 보세요.
   bound:
     title: 바인딩된 PVC
     text: 퍼시스턴트볼륨(`pv`)을 나열하세요.

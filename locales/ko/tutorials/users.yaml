@@ -128,7 +128,6 @@ steps:
     explanation: >-
       인증서는 1년, CA는 10년 동안 유효합니다. `apiserver` 인증서가 만료되면 어떤 클라이언트도 연결할 수 없습니다.
       `kubeadm certs renew 이름`은 인증서 하나를, `kubeadm certs renew all`은 전부를 갱신합니다.
-      출력 전체는 위로 스크롤해 보세요.
   renew:
     title: 인증서 갱신하기
     text: controlplane 노드에서 `apiserver` 인증서를 갱신하세요.

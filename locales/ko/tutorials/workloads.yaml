@@ -55,10 +55,9 @@ steps:
     hints: >-
       `kubectl get cj`에 `-o yaml`을 사용하세요.
     explanation: >-
-      크론잡 안에 잡 템플릿이, 그 안에 파드 템플릿이 있습니다. 가장 바깥 `spec`의 `concurrencyPolicy`는 이전
-      잡이 아직 실행 중일 때 적용됩니다. `Allow`는 둘 다 실행하고, `Forbid`는 새 잡을 건너뛰고, `Replace`는
-      이전 잡을 중지합니다. `successfulJobsHistoryLimit`과 `failedJobsHistoryLimit`은 끝난
-      잡을 몇 개 보관할지 정합니다. 출력 전체는 위로 스크롤해 보세요.
+      크론잡 안에 잡 템플릿이, 그 안에 파드 템플릿이 있습니다. 가장 바깥 `spec`의 `concurrencyPolicy`는 이전 잡이 아직
+      실행 중일 때 적용됩니다. `Allow`는 둘 다 실행하고, `Forbid`는 새 잡을 건너뛰고, `Replace`는 이전 잡을 중지합니다.
+      `successfulJobsHistoryLimit`과 `failedJobsHistoryLimit`은 끝난 잡을 몇 개 보관할지 정합니다.
   limits:
     title: 알맞은 단계에 설정하기
     text: 이전 잡이 실행 중이면 새 실행을 건너뛰고, 각 잡은 60초가 지나면 종료되도록 `tick`을 변경하세요.
@@ -108,10 +107,9 @@ steps:
       디플로이먼트의 파드는 서로 대체할 수 있습니다. 스테이트풀셋(`sts`)은 데이터베이스처럼 파드마다 고정된 이름과 전용
       스토리지가 필요할 때 씁니다.
     explanation: >-
-      파드가 하나씩 차례로 시작되었고, `volumeClaimTemplates`가 파드마다 PVC를 생성했습니다.
-      `serviceName`은 헤드리스 서비스(`clusterIP: None`)를 가리키며, 이 서비스가 파드마다
-      `queue-0.queue` 같은 DNS 이름을 부여합니다. 교체된 파드도 같은 이름과 같은 PVC를 사용합니다. 파일의
-      `---`는 오브젝트를 구분합니다. 출력 전체는 위로 스크롤해 보세요.
+      파드가 하나씩 차례로 시작되었고, `volumeClaimTemplates`가 파드마다 PVC를 생성했습니다. `serviceName`은 헤드리스
+      서비스(`clusterIP: None`)를 가리키며, 이 서비스가 파드마다 `queue-0.queue` 같은 DNS 이름을 부여합니다. 교체된
+      파드도 같은 이름과 같은 PVC를 사용합니다. 파일의 `---`는 오브젝트를 구분합니다.
   shrink:
     title: 스케일 다운하기
     text: >-

@@ -12,7 +12,7 @@ export { listUnmetRequirements, type UnmetRequirement } from './drills/unmet.ts'
 export { drawCustomExam, timeLimitFor } from './exams/custom.ts';
 export { countAvailableTasks, fillExamPlan } from './exams/fill.ts';
 export { loadExam } from './exams/load.ts';
-export { type ExamPlan, generatedExamId, hardExam } from './exams/plan.ts';
+export { type ExamPlan, generatedExamId, hardExam, topicExamId } from './exams/plan.ts';
 export { drawExam, examMinutes, shuffleLabs, targetTimeShare } from './exams/random.ts';
 export { explainLab } from './explanation.ts';
 export {
@@ -113,4 +113,5 @@ export type {
 } from './steps/types.ts';
 export { taskHosts, withLocalPaths } from './task.ts';
 export { createLabTemplate, isDomain } from './template.ts';
+export { findCompetencies, findTopics, type Topic } from './topics.ts';
 export { allLabVariants, drawValues, fillPlaceholders, hasValues, withReleaseValues, withValues } from './values.ts';

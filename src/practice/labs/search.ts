@@ -8,7 +8,7 @@ import { normalizeText } from './pages/search.ts';
 let kindsByName: ReadonlyMap<string, string> | undefined;
 
 /** Resolves a singular, plural or short name, such as `netpol`, to its lowercase kind. */
-function findKind(name: string): string | undefined {
+export function findKind(name: string): string | undefined {
   kindsByName ??= new Map(
     discovery.resources
       .filter((resource) => !resource.name.includes('/'))

@@ -1,6 +1,12 @@
 // The user's readiness, plan and statistics, and the export and import of the progress.
-import { didYouMean } from '#lib/formats/editDistance.ts';
-import { chooseIncidentSeed, type Drill, type IncidentOptions, type LabOutline } from '../labs/index.ts';
+import {
+  chooseIncidentSeed,
+  type Drill,
+  type IncidentOptions,
+  type LabOutline,
+  type Topic,
+  type Tutorial,
+} from '../labs/index.ts';
 import type { SavedSlip } from '../labs/slips.ts';
 import {
   dailyMinutesRange,
@@ -23,18 +29,19 @@ import {
   findLesson,
   findLessonLoss,
   findSlipChanges,
+  findTopicLab,
+  findTutorialToReread,
   formatDay,
+  generatedTasksOf,
   isRequired,
   type LabRecommendation,
   listAnswers,
-  listTestSubjects,
   type PlanItem,
   type ProgressChanges,
   parseDay,
   planLesson,
   type Readiness,
   type RecurringSlip,
-  resolveTestSubject,
   type SlipChanges,
   type StudyCalendar,
   StudyModel,
@@ -44,6 +51,7 @@ import {
   type TutorialCount,
 } from '../progress/study/index.ts';
 import { listSkillDrills } from './drills/skillRound.ts';
+import { isGeneratedLabId } from './generatedLabs.ts';
 import { classifyAttempt, rulesOf } from './labs/attemptKinds.ts';
 import { refuseReservedLab } from './labs/selection.ts';
 import { type FailedRetest, findFailedRetest, type LossView } from './lossView.ts';
@@ -51,6 +59,7 @@ import { formatProgressExport, parseProgressExport } from './progressExport.ts';
 import { type DailyEstimate, ProgressSnapshot } from './progressSnapshot.ts';
 import { buildProgressView, computeStreak, type ProgressView, type Streak } from './progressView.ts';
 import { SessionError, type SessionStore } from './sessionStore.ts';
+import { findTopic, suggestTopic } from './topics.ts';
 
 function validateGoal({ examDate = 'none', minutes }: StudyGoal, today: number): void {
   const { minimum, maximum } = dailyMinutesRange;
@@ -168,19 +177,42 @@ export class ProgressTracker {
   }
 
   /** Chooses the task for `cka-lab test`. */
-  pickTest(request: TestRequest = {}): TestChoice {
-    if (request.subject !== undefined) refuseReservedLab(this.store, request.subject);
+  pickTest({ subject, seed }: Omit<TestRequest, 'topic'> = {}): TestChoice & { topic?: Topic } {
+    const { store } = this;
+    if (subject !== undefined) refuseReservedLab(store, subject);
 
+    const model = new StudyModel(store);
+    const families = generatedTasksOf(store).families.map(({ id }) => id);
+    const isId = subject === undefined || families.includes(subject) || model.findOutline(subject) !== undefined;
+    const skill = store.skills().find(({ id }) => id === subject);
+    const topic = isId ? undefined : skill ? { skills: [skill] } : findTopic(store, subject);
+    if (!isId && !topic)
+      throw new SessionError(
+        `No topic, family or lab is named ${JSON.stringify(subject)}.${suggestTopic(store, subject, [...families, ...store.labs().map(({ id }) => id)])} Run \`cka-lab readiness --json\` to list the skills and domains, \`cka-lab labs\` to list the labs, or \`cka-lab labs --generated\` to list the families.`,
+      );
+
+    const choice = chooseTest(model, { subject, topic, seed });
+    if (!choice) throw new SessionError(`No test is available${subject ? ` for ${subject}` : ''}.`);
+    return { ...choice, ...(topic && { topic }) };
+  }
+
+  /** Chooses the task for `cka-lab start TOPIC`. Undefined if the text is an ID, or names no topic. */
+  pickTopicLab(text: string): { task: LabOutline; topic: Topic } | undefined {
+    const { store } = this;
+    const isId =
+      isGeneratedLabId(text) ||
+      store.findLab(text) !== undefined ||
+      [...store.drills(), ...store.exams()].some(({ id }) => id === text);
+    const topic = isId ? undefined : findTopic(store, text);
+    const task = topic && findTopicLab(new StudyModel(store), topic, store.now() % 1_000_000);
+    return topic && task && { task, topic };
+  }
+
+  /** The tutorial that explains what the latest result of this kind and task has lost, if it is a test or an exam task. */
+  findTutorialToReread(kind: 'lab' | 'test' | 'exam', id: string): Tutorial | undefined {
     const model = new StudyModel(this.store);
-    const subject = request.subject === undefined ? undefined : resolveTestSubject(model, request.subject);
-    const choice = chooseTest(model, { ...request, subject });
-    if (choice) return choice;
-    const subjects = listTestSubjects(model);
-    if (subject === undefined || subjects.includes(subject))
-      throw new SessionError(`No test is available${subject ? ` for ${subject}` : ''}.`);
-    throw new SessionError(
-      `No skill, family, domain or lab is named ${JSON.stringify(subject)}.${didYouMean(subject, [...subjects, ...this.store.labs().map(({ id }) => id)])} Run \`cka-lab readiness --json\` to list the skills and domains, \`cka-lab labs\` to list the labs, or \`cka-lab labs --generated\` to list the families.`,
-    );
+    const result = model.tasks.findLast((task) => task.id === id && task.kind === kind);
+    return result && findTutorialToReread(model, result);
   }
 
   /** How the latest test of a task has counted. */

@@ -1,9 +1,17 @@
 // The user's actions on labs and tests: start one, get the score, a hint or the solution, reset, and stop.
 
 import type { Translations } from '../i18n/index.ts';
-import { type Lab, type LabScore, labAtPage, type SetupReport } from '../labs/index.ts';
+import {
+  findTopics,
+  type Lab,
+  type LabScore,
+  labAtPage,
+  type SetupReport,
+  type Topic,
+  type Tutorial,
+} from '../labs/index.ts';
 import { createEmptyProgress, ensureLabRecord, identifyWork, isUnseenExam, type Opened } from '../progress/index.ts';
-import { dueLabs, finalCheckItem } from '../progress/study/index.ts';
+import { dueLabs, finalCheckItem, rankTutorials } from '../progress/study/index.ts';
 import type { TerminalState } from '../terminal/index.ts';
 import { withClusterFlags } from '../walkthrough/realCluster.ts';
 import { areSectionsClosed, type DocsReader } from './closedDocs.ts';
@@ -100,6 +108,18 @@ export class Session {
   hasUnsavedWork(): boolean {
     const open = this.current();
     return open !== undefined && hasUnsavedWork(this.store, open, () => this.reviews.mayHaveStarted());
+  }
+
+  /** The topic that a search names, unless it is unknown or ambiguous. */
+  findTopic(query: string): Topic | undefined {
+    const topics = findTopics(this.store, query);
+    return topics.length === 1 ? topics[0] : undefined;
+  }
+
+  /** The tutorials that Docs has as pages: none in an exam, or where a test closes sections. `skills` selects and sorts them. */
+  listReadableTutorials(reader: DocsReader, skills?: readonly string[]): readonly Tutorial[] {
+    if (this.exam.isRunning || this.areDocsSectionsClosed(reader)) return [];
+    return skills ? rankTutorials(this.store.tutorials(), skills) : this.store.tutorials();
   }
 
   /** Whether Docs shows only the headings of the sections to memorize. `pages` always has their text. */

@@ -81,3 +81,17 @@ it("ends a passage with its tasks' official page, or else with two links of its 
     "
   `);
 });
+
+it('leads from a topic to the page of its tutorial, except in an exam', () => {
+  const { type } = openHome();
+  expect(type('cka-lab docs gateway')).toMatch(
+    /\nTo read the tutorial on this topic, run `.* docs tutorial-gateway`\.\n$/,
+  );
+  expect(type('cka-lab docs tutorial-gateway')).toMatch(/^Tutorial: The Gateway API\n/);
+
+  expect(type('cka-lab exam start gateway --tasks 1').split('\n').slice(0, 2)).toEqual([
+    'New tasks: Gateways, HTTPRoutes',
+    'Tasks on a topic of your choice can prove skills, but do not change your estimate.',
+  ]);
+  expect(type('cka-lab docs tutorial-gateway')).not.toContain('Tutorial: ');
+});

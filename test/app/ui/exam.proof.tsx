@@ -29,6 +29,11 @@ it('counts unmarked tasks only once one is marked', async () => {
   expect(frame()).toContain('Finish the exam and view your results?');
 });
 
+it('gives the task the whole width of a wide window until Docs is opened', async () => {
+  const { frame } = await openExam(160, 45);
+  expect(frame()).not.toMatch(/Press F8|╭/);
+});
+
 it.each(sizes)('shows every screen of an exam without a function key at %dx%d', async (columns, rows) => {
   const { frame, type } = await openExam(columns, rows);
   await type('k get nodes\r');

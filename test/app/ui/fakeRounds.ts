@@ -82,7 +82,8 @@ export function fakeExam(labs: readonly Lab[], now: () => number): ExamRunner {
       { id: 'random', title: 'Random exam, balanced by domain and difficulty', minutes: 120, attempts: 0 },
     ],
     reports: () => [],
-    drawn: (_, { domain = [], failed, minutes = 120 }) => {
+    preview: () => ({ notes: [], caveat: undefined }),
+    drawn: (_, __, { domain = [], failed, minutes = 120 }) => {
       if (failed) throw new SessionError('You have no failed labs to retry.');
       const tasks = labs.filter((lab) => domain.length === 0 || domain.includes(lab.domain));
       return {
@@ -347,6 +348,7 @@ export function fakeProgress(labs: readonly Lab[]): ProgressTracker {
     slipsOfOpenLab: () => unused.slipsOfOpenLab(),
     slipsOfExam: (at: number) => unused.slipsOfExam(at),
     findLessonAfter: () => undefined,
+    findTutorialToReread: () => undefined,
     findTaskBehindLesson: () => undefined,
     isNewUser: false,
   };

@@ -145,6 +145,8 @@ function fakeSession(now: () => number): Session {
       progress: fakeProgress(labs),
       pages: new DocsCatalog({ pages: () => pages }),
       areDocsSectionsClosed: () => false,
+      findTopic: () => undefined,
+      listReadableTutorials: () => [],
     },
   };
   return fake as Session;

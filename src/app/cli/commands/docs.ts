@@ -10,9 +10,11 @@ import { openSession } from '../../session/diskSessionStore.ts';
 import { formatUserMessage, substituteInvocation } from '../../system/invocation.ts';
 import { writeOut } from '../../system/stdio.ts';
 import { formatPageText, listFurtherLinks, listShownSections } from '../../ui/text/docsPage.ts';
+import { toTutorialPage } from '../../ui/text/tutorialPage.ts';
 import { formatDocsPage, formatOtherMatches, formatPageList, formatSearchResults } from '../text/docsText.ts';
 import { toJson } from '../text/json.ts';
-import { detectOutputStyle, type OutputStyle } from '../text/outputStyle.ts';
+import { detectOutputStyle, detectTextStyle, type OutputStyle } from '../text/outputStyle.ts';
+import { formatRereadOffer } from '../text/topicText.ts';
 import type { AddCommand } from './types.ts';
 
 /** The keywords are called `words` in `--json`, which is a stable interface. */
@@ -57,9 +59,14 @@ export const docs: AddCommand = (program) => {
     .action((words: string[], { json, section }: { json?: boolean; section?: string }) => {
       const session = openSession();
       const { pages, exam, progress, reviews } = session;
-      const isClosed = session.areDocsSectionsClosed(process.env.CKA_LAB_SHELL ? 'atLab' : 'otherTerminal');
+      const reader = process.env.CKA_LAB_SHELL ? 'atLab' : 'otherTerminal';
+      const isClosed = session.areDocsSectionsClosed(reader);
       const query = words.join(' ');
-      const found = pages.search(query, isClosed);
+      const { translations } = detectTextStyle(program.opts().lang);
+      const listTutorialPages = (skills?: readonly string[]): DocsPage[] =>
+        session.listReadableTutorials(reader, skills).map((tutorial) => toTutorialPage(tutorial, translations));
+      const lesson = query.startsWith('tutorial-') ? listTutorialPages().find(({ id }) => id === query) : undefined;
+      const found = lesson ? [{ page: lesson, words: [] }] : pages.search(query, isClosed);
       const style = detectOutputStyle();
       const named = found.find(({ page }) => page.id === query);
       const selected = named ?? pickUnambiguousPage(found);
@@ -71,13 +78,17 @@ export const docs: AddCommand = (program) => {
       const shown = json ? listed : chosen;
       exam.recordPages(shown.map(({ page }) => page.id));
       reviews.recordDocsVisit();
-      if (named && section === undefined && !exam.isRunning) progress.recordPageRead(named.page.id);
+      if (named && !lesson && section === undefined && !exam.isRunning) progress.recordPageRead(named.page.id);
       if (json) writeOut(toJson(shown.map(({ page }) => toPageFields(page, isClosed))));
-      else if (query === '') writeOut(formatPageList(pages.all(), style));
+      else if (query === '') writeOut(formatPageList([...pages.all(), ...listTutorialPages()], style));
       else if (!selected) printMatches(query, found, style);
       else {
         const others = named || section !== undefined ? '' : formatOtherMatches(found.slice(1));
         writeOut(formatPage(selected.page, section, isClosed, style) + others);
       }
+
+      const topic = json || section !== undefined || named ? undefined : session.findTopic(query);
+      const [related] = topic ? listTutorialPages(topic.skills.map(({ id }) => id)) : [];
+      if (related) writeOut(formatRereadOffer(related.id));
     });
 };

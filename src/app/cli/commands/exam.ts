@@ -1,8 +1,10 @@
 // cka-lab exam: takes a mock exam from the command line, with one subcommand per step.
 
 import { type Command, Option } from 'commander';
+import { joinLines } from '#lib/strings.ts';
 import { hardExam } from '#practice/labs/index.ts';
 import type { SavedDiagnosis } from '#practice/review/record.ts';
+import type { ExamPreview } from '#practice/session/exams/preview.ts';
 import {
   addDiagnoses,
   type ExamOptions,
@@ -135,12 +137,26 @@ const startMessage =
   'Run `cka-lab exam task N` to open a task, and connect to its host with `ssh HOST`.\n' +
   'Run `cka-lab exam finish` when you are done, or `cka-lab exam cancel` to leave before you attempt a task.\n';
 
+/** Prints what the user should know before the timer runs. Asks only if the exam differs from the request. */
+function announceExam({ notes, caveat, set }: ExamPreview): boolean {
+  const { translations } = detectTextStyle();
+  const lines = [
+    ...(set ? [set.title] : []),
+    ...notes,
+    ...(caveat ? [translations.format(`exam.caveats.${caveat}`)] : []),
+  ];
+  writeOut(formatUserMessage(joinLines(lines)));
+  return notes.length === 0 || confirmLoss('Start the exam?');
+}
+
 function addStart(command: Command): void {
   command
     .command('start')
     .description('start an exam and its timer')
-    .argument('<exam>', 'mock-a to mock-e (a to e for short), placement, generated, hard, or random', (id) =>
-      id.replace(/^[a-z]$/i, (letter) => `mock-${letter.toLowerCase()}`),
+    .argument(
+      '<exam>',
+      'mock-a to mock-e (a to e for short), placement, generated, hard, random, or a topic, such as gateway',
+      (id) => id.replace(/^[a-z]$/i, (letter) => `mock-${letter.toLowerCase()}`),
     )
     .option('--seed <number>', 'random seed, to repeat the same tasks and values', parseNumber)
     .option('--practice', 'allow the exam to be paused')
@@ -155,18 +171,24 @@ function addStart(command: Command): void {
       collectValues,
     )
     .option('--failed', 'random exam: select labs that you did not fully solve last time, most points lost first')
-    .option('--minutes <number>', 'random or generated exam: time limit in minutes', parseNumber)
+    .option('--minutes <number>', 'random or generated exam, or topic: time limit in minutes', parseNumber)
     .addOption(
-      new Option('--tasks <number>', 'random exam: number of tasks; the time limit is adjusted to match')
+      new Option(
+        '--tasks <number>',
+        'random exam or topic: number of tasks (topic: 5); the time limit is adjusted to match',
+      )
         .argParser(parseNumber)
         .conflicts('minutes'),
     )
     .addOption(createYesOption())
-    .action((id: string, { yes: _, ...options }: ExamOptions & { yes?: boolean }) => {
+    .action((id: string, { yes: _, ...given }: ExamOptions & { yes?: boolean }) => {
+      const options = { ...given, drawnAt: Date.now() };
       const session = openSession();
       const { exam } = session;
       const before = session.current();
       if (!confirmDiscard(session, () => exam.validateStart(id, options))) return;
+
+      if (!exam.isRunning && !announceExam(exam.preview(id, options))) return;
 
       const { prefersBrowser } = exam.start(id, options);
       writeOut(describeReplacedLab(session, before));

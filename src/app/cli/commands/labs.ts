@@ -9,6 +9,7 @@ import { formatFamilyList } from '../text/familyList.ts';
 import { labsJson, toJson } from '../text/json.ts';
 import { formatLabList } from '../text/labList.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
+import { formatSetOffer } from '../text/topicText.ts';
 import { createLevelOption } from './levelOption.ts';
 import type { AddCommand } from './types.ts';
 
@@ -22,9 +23,8 @@ interface LabsOptions extends Pick<LabFilter, 'state'> {
 function listLabs(words: string[], { anywhere, json, level, state }: LabsOptions): void {
   const difficulty = level ? levelNameOf(level) : undefined;
   const query = words.join(' ').trim();
-  const all = openSession()
-    .labs()
-    .filter(({ lab }) => !anywhere || lab.anywhere);
+  const session = openSession();
+  const all = session.labs().filter(({ lab }) => !anywhere || lab.anywhere);
   const found = filterLabs(all, { query, difficulty, state });
   const criteria = [query && `"${printable(query)}"`, difficulty && `level ${difficulty}`, state && `state ${state}`]
     .filter(Boolean)
@@ -40,6 +40,9 @@ function listLabs(words: string[], { anywhere, json, level, state }: LabsOptions
     writeOut(`No lab matches ${criteria}.\n${formatUserMessage('Run `cka-lab labs` to list all labs.\n')}`);
     process.exitCode = 1;
   }
+
+  const topic = json ? undefined : session.findTopic(query);
+  if (topic) writeOut(formatSetOffer(query, topic));
 }
 
 function listFamilies(words: string[], { json }: LabsOptions): void {

@@ -42,6 +42,7 @@ import { formatRealClusterInstructions, formatRealClusterPlan } from '../text/re
 import { describeReplacedLab, nameOpenLab } from '../text/resultText.ts';
 import { formatOpenedPage } from '../text/stepText.ts';
 import { formatLabTask } from '../text/taskText.ts';
+import { formatTopicLine } from '../text/topicText.ts';
 import { confirmDiscard } from './confirmDiscard.ts';
 import { openDiagnosedSession } from './diagnosedSession.ts';
 import { createLevelOption } from './levelOption.ts';
@@ -135,7 +136,7 @@ export function startWithoutApp(session: Session, lab: Lab, json = false): void 
 }
 
 /** Returns false if the user chose to keep the current lab. */
-function startOnSimulatedCluster(id: string | undefined): boolean {
+function startOnSimulatedCluster(id: string | undefined, heading = ''): boolean {
   const session = openSession();
   const before = session.current();
   if (before && !before.solved && id === undefined && !isTypedCommand() && !isYesAssumed())
@@ -152,6 +153,7 @@ function startOnSimulatedCluster(id: string | undefined): boolean {
   else session.start(lab.id);
   session.leaveIntro();
   if (why) writeOut(formatUserMessage(`Recommended lab: ${lab.id}\n${why}\n\n`));
+  writeOut(heading);
   printStartedLab(session, before);
   session.taskShown();
   return true;
@@ -235,6 +237,11 @@ function startLabFile(path: string, options: StartOptions): void {
   startWithoutApp(session, found.lab);
 }
 
+function startLabOrTopic(name: string | undefined): void {
+  const choice = isLabId(name) ? openSession().progress.pickTopicLab(name) : undefined;
+  startOnSimulatedCluster(choice?.task.id ?? name, formatTopicLine(name, choice?.topic));
+}
+
 function startLab(name: string | undefined, options: StartOptions): void {
   if (name) refuseLabDirectory(name);
   const id = name && resolveTitle(name);
@@ -251,7 +258,7 @@ function startLab(name: string | undefined, options: StartOptions): void {
   } else if (options.context !== undefined) throw new SessionError('--context requires --kubeconfig.');
   else if (isIncident) startIncident(options);
   else if (family) startGeneratedTask(family.id, options);
-  else startOnSimulatedCluster(id);
+  else startLabOrTopic(id);
 }
 
 export const start: AddCommand = (program) => {
@@ -260,7 +267,7 @@ export const start: AddCommand = (program) => {
     .description('start a lab, by default the recommended one')
     .argument(
       '[lab]',
-      'an ID or a title from `cka-lab labs` or `cka-lab labs --generated`, the YAML file of a lab, incident for a cluster with random faults, final-check for an answer to verify, or next for the recommended lab (default)',
+      'an ID or a title from `cka-lab labs` or `cka-lab labs --generated`, a topic such as pvc, the YAML file of a lab, incident for a cluster with random faults, final-check for an answer to verify, or next for the recommended lab (default)',
     )
     .addOption(createLevelOption('level of a generated task (default: exam) or an incident (default: easy)'))
     .addOption(new Option('--layer <layer>', 'incident: include a fault in this layer').choices(faultLayerNames))

@@ -10,6 +10,7 @@ import { finalCheckJson, formatFinalCheck } from '../text/finalCheckText.ts';
 import { describeStrayFiles } from '../text/localPaths.ts';
 import { detectOutputStyle } from '../text/outputStyle.ts';
 import { describeTestResult } from '../text/resultText.ts';
+import { formatTopicLine } from '../text/topicText.ts';
 import { isBriefOutput, printScore, verboseDescription } from './check.ts';
 import { confirmDiscard } from './confirmDiscard.ts';
 import { openDiagnosedSession } from './diagnosedSession.ts';
@@ -41,6 +42,7 @@ function startTest(subject: string | undefined, { seed }: { seed?: number }): vo
     if (isPractice) session.start(task.id);
     else session.startTest(task.id, seed);
     if (item) writeOut(formatUserMessage(`${item.why}\n\n`));
+    writeOut(formatTopicLine(subject, choice.topic));
     printStartedLab(session, before);
     if (!isEvidence) writeOut(formatUserMessage(describeRepeat(choice)));
   }
@@ -51,7 +53,10 @@ export const test: AddCommand = (program) => {
   program
     .command('test')
     .description('test yourself on a new task, without help')
-    .argument('[subject]', 'a skill, a domain, a lab, or a family of generated tasks (default: what your plan needs)')
+    .argument(
+      '[subject]',
+      'a topic such as netpol, a skill, a domain, a lab, or a family of generated tasks (default: what your plan needs)',
+    )
     .option('--seed <number>', 'random seed, to draw the same task as another user', parseSeed)
     .addOption(createYesOption())
     .action(startTest);

@@ -24,6 +24,7 @@ const valueSources: Readonly<Record<string, () => readonly CompletionWord[]>> = 
     { word: 'hard' },
     { word: 'placement' },
     { word: 'random' },
+    ...describeItems(readSkills()),
   ],
   'tutorial id': () => describeItems(readTutorials()),
   'test subject': () => [...describeItems([...readSkills(), ...listTaskFamilies()]), ...listDomains()],
@@ -31,7 +32,10 @@ const valueSources: Readonly<Record<string, () => readonly CompletionWord[]>> = 
   kubernetes: () => [...selectableReleases.map(({ name }) => ({ word: name })), { word: 'current' }],
   lang: () => availableLanguages().map((word) => ({ word })),
   'labs words': listDomains,
-  'docs words': () => describeItems(readPages()),
+  'docs words': () => [
+    ...describeItems(readPages()),
+    ...describeItems(readTutorials().map(({ id, title }) => ({ id: `tutorial-${id}`, title }))),
+  ],
   'plan date': () => [{ word: 'none', text: 'remove the exam date' }],
   'drill name': () =>
     ['mixed', 'missed', 'sprint', ...Object.keys(drillGroups), ...readDrills().map(({ id }) => id)].map((word) => ({

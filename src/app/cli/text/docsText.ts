@@ -36,10 +36,11 @@ function formatPageRows(
 }
 
 export const formatPageList = (pages: readonly DocsPage[], style: OutputStyle): string =>
-  Object.entries(pageGroups)
+  Object.entries({ ...pageGroups, tutorials: 'Tutorials' })
     .flatMap(([group, title]) => {
       const own = pages.filter((page) => page.group === group).map((page) => ({ page }));
-      return own.length === 0 ? [] : [`${style.theme.title(title)}\n${formatPageRows(own, pages, style)}`];
+      const aligned = pages.filter((page) => (page.group === 'tutorials') === (group === 'tutorials'));
+      return own.length === 0 ? [] : [`${style.theme.title(title)}\n${formatPageRows(own, aligned, style)}`];
     })
     .join('\n');
 
@@ -65,7 +66,7 @@ export function formatDocsPage(
   const renderPart = (part: PagePart): readonly string[] =>
     part.fence === undefined
       ? renderMarkdown(part.text, width, theme)
-      : renderCodeLines(codeBlockLines(part), width, theme);
+      : renderCodeLines(codeBlockLines(part), width, theme, part.fence === 'diff' ? 'text' : 'shell');
 
   const blocks = sections
     .flatMap((section) => [...splitPageParts(section).map(renderPart), renderSources(section, style)])

@@ -11,6 +11,8 @@ import { formatTable } from './table.ts';
 
 export const hardExamNote = 'The hard exam has more work than fits in its time, so choose what to skip.\n';
 
+const topicNote = 'For new tasks on one topic, run `cka-lab exam start TOPIC`, with a word such as gateway.\n';
+
 export function formatExamList(offers: readonly ExamSummary[], { theme }: OutputStyle): string {
   const head = ['EXAM', 'TITLE', 'MIN', 'TASKS', 'ATTEMPTS', 'BEST'].map(theme.quiet);
   const rows = offers.map(({ id, title, minutes, tasks, there, unseen, attempts, best }) => {
@@ -28,7 +30,7 @@ export function formatExamList(offers: readonly ExamSummary[], { theme }: Output
   const notes = offers
     .filter(({ unseen }) => unseen)
     .map(({ id }) => `${id} is reserved: its tasks become labs after you finish it. Take it last.\n`);
-  return `${formatTable(rows, { head })}\n${hardExamNote}${notes.join('')}`;
+  return `${formatTable(rows, { head })}\n${hardExamNote}${notes.join('')}${substituteInvocation(topicNote)}`;
 }
 
 /** Formats the timer line included in the output of exam commands. */

@@ -5,6 +5,7 @@ import { loadTranslations } from '../../content/translations.ts';
 import { formatGain } from '../../ui/text/gains.ts';
 import { describeFailedRetest } from '../../ui/text/losses.ts';
 import { listSlipNotes } from '../../ui/text/slips.ts';
+import { tutorialPageId } from '../../ui/text/tutorialPage.ts';
 
 const describeSlips = ({ progress }: Session, passed: boolean): string[] =>
   listSlipNotes(progress.slipsOfOpenLab(), passed, loadTranslations('en')).map(({ text }) => text);
@@ -27,7 +28,11 @@ function describeRepair({ reviews: { repairs } }: Session, open: OpenLab, passed
 
 function describeLesson({ progress }: Session, kind: 'lab' | 'test', id: string): string[] {
   const lesson = progress.findLessonAfter(kind, id);
-  return lesson ? [`If this topic is new to you, run \`cka-lab tutorial ${lesson.id}\` to learn it.`] : [];
+  const tutorial = progress.findTutorialToReread(kind, id);
+  return [
+    ...(lesson ? [`If this topic is new to you, run \`cka-lab tutorial ${lesson.id}\` to learn it.`] : []),
+    ...(tutorial ? [`To read its tutorial, run \`cka-lab docs ${tutorialPageId(tutorial)}\`.`] : []),
+  ];
 }
 
 /** Names the repaired and the recurring mistakes, a solve with the solution, and the next lost task. May be empty. */

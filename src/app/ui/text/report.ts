@@ -4,7 +4,7 @@ import type { Translations } from '#practice/i18n/index.ts';
 import { type CheckResult, checkStatusOf } from '#practice/labs/index.ts';
 import { groupByItem } from '#practice/labs/items/results.ts';
 import { isSlipKind } from '#practice/labs/slips.ts';
-import { isHardExam } from '#practice/progress/index.ts';
+import { isHardExam, isTopicExam } from '#practice/progress/index.ts';
 import { placementTest } from '#practice/progress/study/index.ts';
 import { listLostPassages } from '#practice/session/exams/passages.ts';
 import { formatPassageCommand, namePassageWithTerm } from '#practice/session/hints/text.ts';
@@ -44,21 +44,24 @@ export function formatReportTitle(
   return practice ? translations.format('report.practice', { title: name }) : name;
 }
 
-/** The placement test has no verdict. */
+/** The first exam only shows where to start, and chosen topics say nothing about passing. */
+export const hasVerdict = (record: Pick<ExamReport, 'exam'>): boolean =>
+  record.exam !== placementTest.id && !isTopicExam(record);
+
 export function describeExamScore(
   { exam, score }: Pick<ExamReport, 'exam' | 'score'>,
   isPassed: boolean,
   translations: Translations,
 ): string {
-  const name = exam === placementTest.id ? 'scoreLevel' : isPassed ? 'scorePassed' : 'scoreNotPassed';
+  const name = !hasVerdict({ exam }) ? 'scoreLevel' : isPassed ? 'scorePassed' : 'scoreNotPassed';
   return translations.format(`report.${name}`, { score: Math.floor(score) });
 }
 
 /** The placement test only shows where to start, so a low score is not reported as a failure. */
 export function describeVerdict({ exam, pass, passed, ...report }: ExamReport, translations: Translations): string {
   const score = Math.floor(report.score);
-  if (passed) return translations.format('report.passed', { score, pass });
-  return translations.format(exam === placementTest.id ? 'report.startingLevel' : 'report.notPassed', { score, pass });
+  if (passed && !isTopicExam({ exam })) return translations.format('report.passed', { score, pass });
+  return translations.format(hasVerdict({ exam }) ? 'report.notPassed' : 'report.startingLevel', { score, pass });
 }
 
 /** Continues the sentence of the verdict. */
@@ -79,14 +82,23 @@ function describeUnseen({ unseen, tasks }: ExamReport, translations: Translation
   return [translations.format(unseen.score === null ? 'report.allSeen' : 'report.someSeen', params)];
 }
 
+/** Why the kind of exam counts less than others, if it does. */
+export function describeKindCaveat(report: ExamReport, translations: Translations): string | undefined {
+  if (isTopicExam(report)) return translations.format('exam.caveats.topic');
+  return isHardExam(report) ? translations.format(report.passed ? 'report.hardPassed' : 'report.hard') : undefined;
+}
+
 /** The sentences that qualify the score. */
-export const listCaveats = (report: ExamReport, translations: Translations): string[] => [
-  ...(report.hasLateWork ? [translations.format('report.lateWork')] : []),
-  ...(isHardExam(report) ? [translations.format('report.hard')] : describeUnseen(report, translations)),
-];
+export function listCaveats(report: ExamReport, translations: Translations): string[] {
+  const caveat = describeKindCaveat(report, translations);
+  return [
+    ...(report.hasLateWork ? [translations.format('report.lateWork')] : []),
+    ...(caveat ? [caveat] : describeUnseen(report, translations)),
+  ];
+}
 
 export function renderVerdict(report: ExamReport, { theme, translations, width }: TextStyle): string[] {
-  const lowScoreColor = report.exam === placementTest.id ? theme.accent : theme.failure;
+  const lowScoreColor = hasVerdict(report) ? theme.failure : theme.accent;
   const color = report.passed ? theme.success : lowScoreColor;
   const verdict = { text: describeVerdict(report, translations), style: (text: string) => theme.strong(color(text)) };
   return [

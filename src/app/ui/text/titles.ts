@@ -1,6 +1,7 @@
 // Titles, and the sentences that the core produces, in the user's language. Lab titles stay in English.
+
 import { defaultLanguage, type MessageParams, type Translations } from '#practice/i18n/index.ts';
-import { domains, type ExamDomain, levelNameOf, parseIncidentId } from '#practice/labs/index.ts';
+import { domains, type ExamDomain, levelNameOf, parseIncidentId, type Topic } from '#practice/labs/index.ts';
 import { nameExam } from '#practice/progress/study/index.ts';
 
 interface Titled {
@@ -24,7 +25,12 @@ export const formatDomainTitle = (translations: Translations, domain: ExamDomain
 export const formatSkillTitle = (translations: Translations, { id, title }: Titled): string =>
   translateContent(translations, `content.skills.${id}`, title);
 
-/** A custom exam has the ID of the random exam. */
+export const formatTopicTitle = (translations: Translations, { skills, domain }: Topic): string =>
+  domain
+    ? formatDomainTitle(translations, domain)
+    : skills.map((skill) => formatSkillTitle(translations, skill)).join(', ');
+
+/** A custom exam has the ID of the random exam, or that of a set. */
 export const formatExamTitle = (translations: Translations, exam: Parameters<typeof nameExam>[0]): string =>
   translateContent(
     translations,

@@ -1,6 +1,6 @@
 // A custom exam drawn from the user's selection: some domains or competencies, or previously failed labs. It can have
 // any length and keeps the real exam's pace.
-import { domainWeights, type ExamDomain, type Lab } from '../lab.ts';
+import { domainWeights, type ExamDomain, type Lab, type LabOutline } from '../lab.ts';
 import { labsInDomain, type StringHasher } from './fill.ts';
 import type { ExamPlan } from './plan.ts';
 import {
@@ -47,7 +47,8 @@ function drawLabs(
 }
 
 /** The time limit that has the same ratio to the labs' target times as in a full exam. */
-export const timeLimitFor = (labs: readonly Lab[]): number => Math.ceil(totalMinutes(labs) / targetTimeShare.aim);
+export const timeLimitFor = (labs: readonly LabOutline[]): number =>
+  Math.ceil(totalMinutes(labs) / targetTimeShare.aim);
 
 /** Draws an exam from these labs only. With `inOrder`, they are taken in the given order, without randomness. */
 export function drawCustomExam(

@@ -84,7 +84,10 @@ export function toPercentages(numbers: readonly number[], whole = 100): number[]
 }
 
 /** Converts labs to exam tasks, with weights proportional to `shares`. */
-export function toExamTasks(labs: readonly Lab[], shares: readonly number[]): ExamPlan['tasks'] {
+export function toExamTasks(
+  labs: readonly Pick<Lab, 'id' | 'minutes' | 'domain'>[],
+  shares: readonly number[],
+): ExamPlan['tasks'] {
   const weights = toPercentages(shares);
   return labs.map(({ id, minutes, domain }, i) => ({
     n: i + 1,

@@ -18,7 +18,8 @@ export const maxPassageLinks = 2;
 
 export interface DocsPage {
   id: string;
-  group: PageGroup;
+  /** The pages of the tutorials are derived from their steps, and have no directory. */
+  group: PageGroup | 'tutorials';
   title: string;
   /** The competency that the page covers, as worded in the curriculum. Undefined if it applies to all of them. */
   competency?: string;
@@ -58,6 +59,8 @@ export const splitPageParts = ({ text }: Pick<DocsPage, 'text'>): PagePart[] =>
     if (fence !== undefined && inside !== undefined) return [{ fence, text: inside }];
     return piece.trim() === '' ? [] : [{ text: piece.trim() }];
   });
+
+export const formatBashFence = (host: string | undefined): string => (host ? `bash on ${host}` : 'bash');
 
 /** The host on which a block's commands run, or undefined for the base host. */
 export const codeBlockHost = ({ fence = '' }: PagePart): string | undefined => /^bash on (\S+)$/.exec(fence)?.[1];

@@ -78,6 +78,7 @@ const predictionField: JsonSchema = {
 const tutorialStepFields = {
   id: { type: 'string', pattern: '^[a-z]+$', description: 'Unique within the tutorial; never changes' },
   explanation: text('Shown when the step is complete'),
+  scrollUp: { type: 'boolean', description: 'The explanation refers to output that has left a small terminal' },
   diagram: text('A small text diagram, which is shown below the explanation'),
   live: {
     type: 'string',

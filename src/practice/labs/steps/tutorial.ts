@@ -21,6 +21,7 @@ export interface TutorialStep extends LabStep {
   id: string;
   title: string;
   explanation: string;
+  scrollUp?: boolean;
   diagram?: string;
   live?: 'architecture' | 'components' | 'connection' | 'scores' | 'logs';
   prediction?: Prediction;

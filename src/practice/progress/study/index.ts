@@ -13,15 +13,13 @@ export type { ScoreRange } from './estimate.ts';
 export { chooseFinalCheckTask, countRecentFinalChecks, finalCheckItem } from './finalChecks.ts';
 export { type Gain, isFullGain, listGains } from './gains.ts';
 export type { LabRecommendation } from './labPicker.ts';
-export { findLesson, findLessonLoss } from './lessons.ts';
+export { findLesson, findLessonLoss, findTutorialToReread, rankTutorials } from './lessons.ts';
 export { listHeldLabs, nameExam } from './mockExams.ts';
 export { StudyModel } from './model.ts';
 export {
   chooseTest,
   findNextStep,
   findSkillTest,
-  listTestSubjects,
-  resolveTestSubject,
   type SkillStep,
   type TestChoice,
   type TestRequest,
@@ -67,7 +65,7 @@ export {
   type RecurringSlip,
   type SlipChanges,
 } from './slips.ts';
-export { findEndOfDay, type GeneratedTaskSource, isCoreTask, outlineDrawnTask } from './sources.ts';
+export { findEndOfDay, type GeneratedTaskSource, generatedTasksOf, isCoreTask, outlineDrawnTask } from './sources.ts';
 export {
   computeDrillStatistics,
   computeSkipPenalty,
@@ -89,6 +87,7 @@ export {
   isLabDue,
 } from './standings.ts';
 export { findTestInDomain, findUnseenIncident, findWeeklySeed, shuffleSkills } from './tests.ts';
+export { findTopicLab, listTopicTasks } from './topicTasks.ts';
 export {
   explainMissingVim,
   listAvailableDrills,

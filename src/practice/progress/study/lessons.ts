@@ -8,7 +8,7 @@ import { passMark } from './requirements.ts';
 import { isFailure, isTestResult } from './results.ts';
 import { rankBySkills } from './setbacks.ts';
 import { buildTask } from './sources.ts';
-import { sharesSubject } from './subjects.ts';
+import { hasSubject, sharesSubject } from './subjects.ts';
 import type { TaskResult } from './timeline.ts';
 import { listAvailableTutorials } from './vimLessons.ts';
 
@@ -19,6 +19,12 @@ export interface Lesson {
 
 /** Today keeps an offer for at most this many days. */
 const offerDays = 7;
+
+/** The tutorials on these skills, closest first. The first of the course only touches its skills, so it comes last. */
+export const rankTutorials = (tutorials: readonly Tutorial[], skills: readonly string[]): Tutorial[] => [
+  ...rankBySkills(tutorials.slice(1), skills),
+  ...rankBySkills(tutorials.slice(0, 1), skills),
+];
 
 /** The tutorial that is closest to the skill, unless the user has finished it. */
 function findUnfinishedTutorial(model: StudyModel, skill: string): Tutorial | undefined {
@@ -41,10 +47,14 @@ function findTestedOutLesson(model: StudyModel, result: TaskResult, skills: read
 }
 
 /** The tutorial of the first symptom that remained. Those of the fault's skills need not show how to find it. */
-function findSymptomLesson(model: StudyModel, { id, lab, lostChecks }: TaskResult): Lesson | undefined {
+function findSymptomTutorial(model: StudyModel, { id, lab, lostChecks }: TaskResult): Tutorial | undefined {
   const symptoms = (model.findSameTask(id, lab) && buildTask(model.sources, id)?.symptoms) ?? [];
   const symptom = symptoms.find(({ checks }) => checks.some((check) => lostChecks?.includes(check))) ?? symptoms[0];
-  const tutorial = listAvailableTutorials(model.sources).find((one) => one.id === symptom?.tutorial);
+  return listAvailableTutorials(model.sources).find((one) => one.id === symptom?.tutorial);
+}
+
+function findSymptomLesson(model: StudyModel, result: TaskResult): Lesson | undefined {
+  const tutorial = findSymptomTutorial(model, result);
   const skill = model.skills.get(tutorial?.skills[0] ?? '');
   const isFinished = model.tutorialResults.some((one) => one.id === tutorial?.id);
   return tutorial && skill && !isFinished ? { tutorial, skill } : undefined;
@@ -84,6 +94,19 @@ export function findLesson(model: StudyModel, result: TaskResult): Lesson | unde
     points === 0 || (result.kind === 'test' && points < passMark) || isRetest
       ? lost
       : lost.filter((id) => model.progressOf(id).failedTests > 1),
+  );
+}
+
+/** After lost work, the tutorial to read as a page, finished or not: that of the symptom, of the test, or of a lost skill. */
+export function findTutorialToReread(model: StudyModel, result: TaskResult): Tutorial | undefined {
+  if (!isTestResult(result) || !isFailure(result) || result.isCareless || result.isUntouched) return undefined;
+  if (result.lab.faults) return findSymptomTutorial(model, result);
+
+  const tutorials = model.sources.tutorials();
+  const lost = result.skills.filter((id) => countsAgainst(result, id));
+  return (
+    tutorials.find(({ test }) => test.some((subject) => hasSubject(result.lab, subject))) ??
+    rankTutorials(tutorials, [...lost, ...result.skills])[0]
   );
 }
 

@@ -1,5 +1,5 @@
 // What to start for one skill, or for `cka-lab test`.
-import { domains, isDomain, type LabOutline, parseIncidentId, type Syllabus } from '../../labs/index.ts';
+import { type LabOutline, parseIncidentId, type Syllabus, type Topic } from '../../labs/index.ts';
 import { findSolutionExpiry } from '../index.ts';
 import { findLabForSkill } from './labPicker.ts';
 import type { StudyModel } from './model.ts';
@@ -8,9 +8,17 @@ import { buildStudyPlan } from './plan.ts';
 import { findBeginnerSyllabus, isPending, isTakingCourse, type PlanItem } from './planItems.ts';
 import { listLackingDomains } from './requirements.ts';
 import { findRetest } from './retests.ts';
-import { generatedTasksOf, isDrawn, type TaskOutline } from './sources.ts';
+import { isDrawn, type TaskOutline } from './sources.ts';
 import { hasSubject, sharesSubject } from './subjects.ts';
-import { findTest, findTestAmong, findTestInDomain, rankSkillsForTest, shuffleSkills } from './tests.ts';
+import {
+  findTest,
+  findTestAmong,
+  findTestInDomain,
+  rankSkillsForTest,
+  shuffleSkills,
+  type TestSearch,
+} from './tests.ts';
+import { createDistanceMeasure, distances } from './topicTasks.ts';
 import { listAvailableTutorials } from './vimLessons.ts';
 
 export type SkillStep = Pick<PlanItem, 'kind' | 'id' | 'title' | 'minutes'>;
@@ -44,8 +52,9 @@ export function findNextStep(model: StudyModel, skill: string): SkillStep | unde
 }
 
 export interface TestRequest {
-  /** The ID of a skill, a family or a domain, or of a lab, a generated task or an incident. */
+  /** The ID of a family, a lab, a generated task or an incident, or else the words of `topic`. */
   subject?: string | undefined;
+  topic?: Topic | undefined;
   seed?: number | undefined;
 }
 
@@ -61,39 +70,35 @@ export interface TestChoice {
   item?: PlanItem;
 }
 
-export const listTestSubjects = ({ skills, sources }: StudyModel): string[] => [
-  ...skills.keys(),
-  ...generatedTasksOf(sources).families.map(({ id }) => id),
-  ...new Set([...skills.values()].map(({ domain }) => domain)),
-];
+/** The skills that need a test come first, and the tasks that are closest to the words of the topic. */
+function findTopicTest(model: StudyModel, topic: Topic, search: TestSearch): TaskOutline | undefined {
+  const ranked = search.seed === undefined ? rankSkillsForTest(model) : shuffleSkills(model, search.seed);
+  const skills = ranked.filter(({ id }) => topic.skills.some((skill) => skill.id === id));
+  const measureDistance = createDistanceMeasure(model, topic);
 
-/** A domain can also be named by its title, or by one word of its ID. Any other subject is returned as it is. */
-export function resolveTestSubject(model: StudyModel, subject: string): string {
-  if (listTestSubjects(model).includes(subject)) return subject;
-  const toWords = (text: string): string =>
-    text
-      .toLowerCase()
-      .match(/[\p{L}\d]+/gu)
-      ?.join(' ') ?? '';
-  const isNamed = ([id, title]: [string, string]): boolean =>
-    [id, title, ...id.split('-')].map(toWords).includes(toWords(subject));
-  return Object.entries(domains).find(isNamed)?.[0] ?? subject;
+  for (const distance of Object.values(distances)) {
+    const accepts = (task: TaskOutline): boolean => measureDistance(task) <= distance;
+    const find = (own: TestSearch): TaskOutline | undefined =>
+      topic.domain
+        ? findTestInDomain(model, topic.domain, { ...own, accepts })
+        : findTestAmong(model, skills, { ...own, accepts, prefersGenerated: true });
+    const task = find(search) ?? (search.syllabus && find({ ...search, syllabus: undefined }));
+    if (task) return task;
+  }
+  return undefined;
 }
 
 function findRequestedTest(model: StudyModel, request: TestRequest, syllabus?: Syllabus): TaskOutline | undefined {
-  const { subject, seed } = request;
+  const { subject, topic, seed } = request;
   const search = { seed, syllabus, isAfterCourse: !isTakingCourse(model) };
+  if (topic) return findTopicTest(model, topic, search);
   if (subject === undefined) {
     const [lacking] = seed === undefined ? listLackingDomains(model) : [];
     const ranked = seed === undefined ? rankSkillsForTest(model) : shuffleSkills(model, seed);
     const skills = ranked.filter(({ id }) => !syllabus || model.progressOf(id).state !== 'not-started');
     return (lacking && findTestInDomain(model, lacking, search, skills)) ?? findTestAmong(model, skills, search);
   }
-  if (isDomain(subject)) return findTestInDomain(model, subject, search);
-  return findTest(model, {
-    ...search,
-    ...(model.skills.has(subject) ? { skill: subject, prefersGenerated: true } : { family: subject }),
-  });
+  return findTest(model, { ...search, family: subject });
 }
 
 /** A beginner who asks for a test gets one that the tutorials have covered, if there is one. A seed draws the same for all. */
@@ -112,9 +117,12 @@ function findPlannedTest(model: StudyModel, id: string | undefined): PlanItem | 
   );
 }
 
-/** The retest that is due for a skill. A seed draws the same for all users. */
-function findDueRetest(model: StudyModel, { subject = '', seed }: TestRequest): TaskOutline | undefined {
-  const loss = model.losses.open.find((one) => one.skills.includes(subject) && isRetestDue(model, one));
+/** The retest that is due for a skill that the user has named. A seed draws the same for all users. */
+function findDueRetest(model: StudyModel, { topic, seed }: TestRequest): TaskOutline | undefined {
+  const skills = topic && !topic.domain && topic.focus === undefined ? topic.skills : [];
+  const loss = model.losses.open.find(
+    (one) => skills.some(({ id }) => one.skills.includes(id)) && isRetestDue(model, one),
+  );
   return loss && seed === undefined ? findRetest(model, loss) : undefined;
 }
 

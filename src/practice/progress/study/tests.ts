@@ -19,7 +19,7 @@ import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { buildTask, generatedTasksOf, type TaskOutline } from './sources.ts';
 import { hasSubject, sharesSubject, toFaultSubject } from './subjects.ts';
 
-interface TestSearch {
+export interface TestSearch {
   skill?: string;
   family?: string;
   /** Draws the same task for every user. */
@@ -41,9 +41,16 @@ const searchLength = { test: 400, incident: 96, built: 8 };
 const compareRanks = (a: readonly number[], b: readonly number[]): number =>
   a.map((value, i) => value - (b[i] ?? 0)).find(Boolean) ?? 0;
 
-/** The first item with the lowest ranks, of which the first that differs decides. */
+/** Sorts by the ranks, of which the first that differs decides. */
+export const sortByRanks = <Item>(items: readonly Item[], rank: (item: Item) => readonly number[]): Item[] =>
+  items
+    .map((item) => ({ item, ranks: rank(item) }))
+    .sort((a, b) => compareRanks(a.ranks, b.ranks))
+    .map(({ item }) => item);
+
+/** The first item with the lowest ranks. */
 export const findBest = <Item>(items: readonly Item[], rank: (item: Item) => readonly number[]): Item | undefined =>
-  items.map((item) => ({ item, ranks: rank(item) })).sort((a, b) => compareRanks(a.ranks, b.ranks))[0]?.item;
+  sortByRanks(items, rank)[0];
 
 /** The seeds follow the week, so that today's list stays the same and a shape returns with other names. */
 export const findWeeklySeed = ({ today }: StudyModel): number => fnv32(`test/${Math.floor(today / 7)}`) % 1_000_000;

@@ -35,7 +35,7 @@ import {
   sortByCourse,
 } from './rounds.ts';
 import type { QueuedDrill, RunningDrill, RunningRound } from './running.ts';
-import { planSkillRound } from './skillRound.ts';
+import { planSkillRound, planTopicRound } from './skillRound.ts';
 import { addCorrection, chooseAdvice, isSlip, planSlipRound, saveDrillSlip } from './slips.ts';
 import type { DrillHint, DrillResult, DrillRound, DrillSummary, DrillView } from './types.ts';
 
@@ -74,7 +74,7 @@ export class DrillRunner {
     return drill ? summarizeDrill(drill, this.store.readProgress().drills, this.store.now()).goal : '';
   }
 
-  /** `name` is a drill, a group, `mixed`, `missed`, `sprint`, or `tutorial-ID`. A chosen seed also fixes the goals, so it can be rehearsed. */
+  /** `name` is a drill, a group, `mixed`, `missed`, `sprint`, `tutorial-ID`, or a topic. A chosen seed also fixes the goals, so it can be rehearsed. */
   start(name: string, seed = this.store.now(), isSeedChosen = false): DrillView {
     const plan = this.plan(name, seed);
     if (!isSeedChosen) return this.startRound(plan);
@@ -89,6 +89,7 @@ export class DrillRunner {
       planTutorialRound(name, this.store.tutorials()) ??
         planSkillRound(name, this.store) ??
         planSlipRound(name, this.store, seed) ??
+        planTopicRound(name, this.store) ??
         planRound(name, sortByCourse(this.offers(), this.store.tutorials()), seed),
     );
   }

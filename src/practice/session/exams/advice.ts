@@ -2,7 +2,7 @@
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import { domains } from '../../labs/index.ts';
 import { addTaskPoints, roundToTenth, type TaskWithPoints } from '../../progress/examPoints.ts';
-import { type ExamRecord, type TaskRecord, wasAttempted } from '../../progress/index.ts';
+import { type ExamRecord, isTopicExam, type TaskRecord, wasAttempted } from '../../progress/index.ts';
 import { ranOutOfTime } from '../../progress/study/index.ts';
 
 const minutes = (milliseconds: number): string => {
@@ -128,10 +128,10 @@ const neverOpened: Advice = (record) => {
   );
 };
 
-const pace: Advice = ({ tasks, duration, pass }) => {
+const pace: Advice = ({ exam, tasks, duration, pass }) => {
   const used = tasks.reduce((sum, { time }) => sum + time, 0);
   const earned = tasks.reduce((sum, task) => sum + task.earned, 0);
-  if (used === 0 || earned === 0) return undefined;
+  if (used === 0 || earned === 0 || isTopicExam({ exam })) return undefined;
   const average = formatMinutesSeconds(used / earned);
   const needed = formatMinutesSeconds(duration / pass);
   return advise(

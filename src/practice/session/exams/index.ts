@@ -11,6 +11,7 @@ import { leaveTutorialCluster } from '../labs/tutorialCluster.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { displayedTaskOf, isOver, minute, readExamClock, setDisplayedTask } from './clock.ts';
 import { type ExamSelection, type PlannedExam, planExam } from './plan.ts';
+import { type ExamPreview, previewExam } from './preview.ts';
 import { buildExamReport, type ExamReport } from './report.ts';
 import { createRunningExam, type ExamOptions, type ExamSummary, listExams, listLabsToFill } from './start.ts';
 import { ExamTasks, examStorageKey } from './tasks.ts';
@@ -35,9 +36,14 @@ export class ExamRunner {
     return listExams(this.store);
   }
 
-  /** Returns the plan of the `random` exam for this seed. Throws if no lab matches. */
-  drawn(seed: number, choice: ExamSelection): PlannedExam {
-    return planExam(this.store, 'random', seed, choice);
+  /** Returns the plan of the exam `random` or `topic` for this seed. Throws if no task matches. */
+  drawn(id: string, seed: number, choice: ExamSelection): PlannedExam {
+    return planExam(this.store, id, seed, choice);
+  }
+
+  /** Pass the same `drawnAt` to `start`. */
+  preview(id: string, options: ExamOptions): ExamPreview {
+    return previewExam(this.store, id, options);
   }
 
   /** Returns the exam in progress, if any. */

@@ -1,6 +1,7 @@
 // Plans an exam: either a bundled one, or one drawn at random from all labs or from the user's selection.
 
 import { didYouMean } from '#lib/formats/editDistance.ts';
+import { printable } from '#lib/formats/printable.ts';
 import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import { fnv32, seededInt } from '#lib/sim/index.ts';
 import { generatedExamDesign, hardExamDesign } from '../../families/examDesigns.ts';
@@ -10,17 +11,23 @@ import {
   drawExam,
   type ExamDomain,
   type ExamPlan,
+  findCompetencies,
+  findTopics,
   generatedExamId,
   hardExam,
-  isDomain,
   type Lab,
+  type Topic,
   timeLimitFor,
+  topicExamId,
 } from '../../labs/index.ts';
+import { examDomains } from '../../labs/lab.ts';
 import { failedLabs, listOfferedLabs } from '../../progress/index.ts';
 import { placementTest, StudyModel } from '../../progress/study/index.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { findTopic, suggestTopic } from '../topics.ts';
 import { planGeneratedExam } from './generated.ts';
 import { withIncidentTasks } from './incidents.ts';
+import { planTopicSet } from './topicSet.ts';
 import { drawPlacementTest, keepUnseenByDomain, keepUnseenForSize } from './unseen.ts';
 
 /** Filters and size for the `random` exam. By default it draws from all labs and is as long as the real exam. */
@@ -58,21 +65,19 @@ const hasSelection = ({
 }: ExamSelection): boolean =>
   domain.length + competency.length + skill.length > 0 || failed || minutes !== undefined || tasks !== undefined;
 
-function parseDomain(name: string): ExamDomain {
-  if (isDomain(name)) return name;
-  const names = Object.keys(domains);
-  throw new SessionError(`Unknown domain "${name}".${didYouMean(name, names)} The domains are ${joinWithAnd(names)}.`);
+function requireDomain(store: SessionStore, name: string): ExamDomain {
+  // As a topic, `services` is a skill.
+  const domain = examDomains.find((id) => id.split('-').includes(name)) ?? findTopics(store, name)[0]?.domain;
+  if (domain) return domain;
+  throw new SessionError(
+    `Unknown domain "${name}".${didYouMean(name, Object.keys(domains))} The domains are ${joinWithAnd(Object.keys(domains))}.`,
+  );
 }
 
-function matchCompetencies(text: string, labs: readonly Lab[]): string[] {
-  const names = [...new Set(labs.map(({ competency }) => competency))];
-  const found = names.filter((name) => name === text);
-  const like = names.filter((name) => name.toLowerCase().includes(text.toLowerCase()));
-  if (like.length === 0)
-    throw new SessionError(
-      `No competency matches "${text}". Run \`cka-lab progress --json\` to list the competencies.`,
-    );
-  return found.length > 0 ? found : like;
+function requireCompetencies(store: SessionStore, text: string, labs: readonly Lab[]): string[] {
+  const names = findCompetencies(store, text, [...new Set(labs.map(({ competency }) => competency))]);
+  if (names.length > 0) return names;
+  throw new SessionError(`No competency matches "${text}". Run \`cka-lab progress --json\` to list the competencies.`);
 }
 
 function describeShortfall({ minutes, tasks }: ExamSelection, available: number, clock: number): string[] {
@@ -99,8 +104,8 @@ function planCustomExam(store: SessionStore, choice: ExamSelection, seed: number
   if (tasks === 0) throw new SessionError('An exam must have at least one task.');
 
   const all = listSingleTaskLabs(store, choice);
-  const own = (choice.domain ?? []).map(parseDomain);
-  const competencies = (choice.competency ?? []).flatMap((text) => matchCompetencies(text, all));
+  const own = (choice.domain ?? []).map((name) => requireDomain(store, name));
+  const competencies = (choice.competency ?? []).flatMap((text) => requireCompetencies(store, text, all));
   const skills = store.skills().filter(({ id }) => choice.skill?.includes(id));
   const isSelected = (lab: Lab): boolean =>
     own.length + competencies.length + skills.length === 0 ||
@@ -126,13 +131,17 @@ function planCustomExam(store: SessionStore, choice: ExamSelection, seed: number
     );
 
   const what = [...(from ? [from] : []), ...(failed ? ['failed labs'] : [])].join(', ');
+  const shortfall = describeShortfall(choice, labs.length, drawn.minutes);
+  const [word] = [...(choice.competency ?? []), ...own];
+  const hasSet = shortfall.length > 0 && !failed && word !== undefined && findTopics(store, word).length === 1;
+  const argument = word?.includes(' ') ? JSON.stringify(word) : word;
   return {
-    id: 'random',
+    id: from ? topicExamId : 'random',
     title: `Custom exam${what && `: ${what}`}${choice.preferUnseen ? '' : ` (seed ${seed})`}`,
     pass: 66,
     ...drawn,
     part: true,
-    notes: describeShortfall(choice, labs.length, drawn.minutes),
+    notes: [...shortfall, ...(hasSet ? [`For new tasks on this topic, run \`cka-lab exam start ${argument}\`.`] : [])],
   };
 }
 
@@ -163,6 +172,28 @@ function mixTasks(plan: PlannedExam, seed: number): PlannedExam {
   return { ...plan, tasks };
 }
 
+/** In the app, the ID `topic` stands for the selected domains and skills. Any other unknown ID is the name of a topic. */
+function requireTopic(store: SessionStore, id: string, choice: ExamSelection): Topic {
+  const { domain = [], skill = [] } = choice;
+  const skills = store.skills().filter((one) => domain.includes(one.domain) || skill.includes(one.id));
+  if (id === topicExamId && skills.length > 0) {
+    const whole = skill.length === 0 && domain.length === 1 ? skills[0]?.domain : undefined;
+    return { skills, ...(whole && { domain: whole }) };
+  }
+
+  const topic = findTopic(store, id);
+  const names = [...store.exams().map((exam) => exam.id), placementTest.id, generatedExamId, hardExam.id, 'random'];
+  if (!topic)
+    throw new SessionError(
+      `Unknown exam or topic "${printable(id)}".${suggestTopic(store, id, names)} Run \`cka-lab exam list\` to list the exams.`,
+    );
+  const { minutes: _, tasks: __, ...filters } = choice;
+  if (hasSelection(filters))
+    throw new SessionError('An exam on a topic takes only --tasks, --minutes, --seed and --practice.');
+  return topic;
+}
+
+/** `id` is an exam, or the name of a topic. */
 export function planExam(store: SessionStore, id: string, seed: number, choice: ExamSelection): PlannedExam {
   if (id === generatedExamId) {
     const { minutes: _, ...filters } = choice;
@@ -179,7 +210,7 @@ export function planExam(store: SessionStore, id: string, seed: number, choice: 
     return choice.failed ? drawn : mixTasks(drawn, seed);
   }
   const plan = findFixedExam(store, id, seed, choice);
-  if (!plan) throw new SessionError(`Unknown exam "${id}". Run \`cka-lab exam list\` to list the exams.`);
+  if (!plan) return mixTasks(planTopicSet(store, requireTopic(store, id, choice), seed, choice), seed);
   if (hasSelection(choice))
     throw new SessionError(
       `${plan.id} has fixed tasks and a fixed time limit. To customize an exam, run \`cka-lab exam start random\` with these options.`,

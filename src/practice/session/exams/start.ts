@@ -20,7 +20,7 @@ import { placementTest } from '../../progress/study/index.ts';
 import { generateLabs, isGeneratedLabId } from '../generatedLabs.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
 import { assignTaskHostnames, nameClusterHosts } from './hosts.ts';
-import { type ExamSelection, planExam } from './plan.ts';
+import { type ExamSelection, type PlannedExam, planExam } from './plan.ts';
 import { examWarnings } from './view.ts';
 
 /** An exam that can be started. */
@@ -95,9 +95,18 @@ export function listExams(store: SessionStore): ExamSummary[] {
 
 /** Each attempt gets a different seed, and so different values and substitute labs. */
 function seedFor(store: SessionStore, id: string, drawnAt: number): number {
-  return ['random', generatedExamId, hardExam.id].includes(id)
-    ? drawnAt % 1_000_000
-    : store.readProgress().exams.filter(({ exam }) => exam === id).length;
+  const isFixed = id === placementTest.id || store.exams().some((exam) => exam.id === id);
+  return isFixed ? store.readProgress().exams.filter(({ exam }) => exam === id).length : drawnAt % 1_000_000;
+}
+
+/** The plan that `createRunningExam` follows for the same arguments. */
+export function drawExamPlan(
+  store: SessionStore,
+  id: string,
+  { seed: givenSeed, practice: _, drawnAt = store.now(), ...choice }: ExamOptions,
+): { plan: PlannedExam; seed: number } {
+  const seed = givenSeed ?? seedFor(store, id, drawnAt);
+  return { plan: planExam(store, id, seed, { preferUnseen: givenSeed === undefined, ...choice }), seed };
 }
 
 /** Draws a task's values and names its hosts. */
@@ -116,13 +125,9 @@ function drawTaskVariant(
 const prefersBrowser = (minutes: number, practice: boolean): boolean => minutes >= 60 && !practice;
 
 /** Creates the state of a new exam whose clock starts now. */
-export function createRunningExam(
-  store: SessionStore,
-  id: string,
-  { seed: givenSeed, practice = false, drawnAt = store.now(), ...choice }: ExamOptions,
-): RunningExam {
-  const seed = givenSeed ?? seedFor(store, id, drawnAt);
-  const plan = planExam(store, id, seed, { preferUnseen: givenSeed === undefined, ...choice });
+export function createRunningExam(store: SessionStore, id: string, options: ExamOptions): RunningExam {
+  const { practice = false } = options;
+  const { plan, seed } = drawExamPlan(store, id, options);
   const release = declaredReleaseOf({ kubernetes: plan.kubernetes ?? 'current' });
   const labs = listLabsToFill(store, plan).map((lab) => pinRelease(lab, release));
   const { tasks, notes } = fillExamPlan(plan, labs, seed, fnv32);
@@ -136,7 +141,7 @@ export function createRunningExam(
       : [];
   const { now, setBack } = store.readClock();
   return {
-    exam: id,
+    exam: plan.id,
     title: plan.title,
     seed,
     practice,

@@ -1,6 +1,5 @@
 // Looks up a lab by ID and picks the values that vary in its next attempt.
 
-import { didYouMean } from '#lib/formats/editDistance.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { deepEqual } from '#lib/json.ts';
 import { listTaskFamilies } from '../../families/families.ts';
@@ -17,6 +16,7 @@ import {
 import { labForTask } from '../exams/hosts.ts';
 import { generateLab, isGeneratedLabId } from '../generatedLabs.ts';
 import { SessionError, type SessionStore } from '../sessionStore.ts';
+import { suggestTopic } from '../topics.ts';
 import type { LabSummary } from './filter.ts';
 
 export function refuseReservedLab(store: SessionStore, id: string): void {
@@ -49,7 +49,7 @@ function describeUnknownLab(store: SessionStore, id: string): string {
   if (other) return `"${id}" is ${other.noun}, not a lab. Run \`cka-lab ${other.command} ${id}\` to start it.`;
 
   const names = [...store.labs(), ...listTaskFamilies()].map((lab) => lab.id);
-  return `Unknown lab "${printable(id)}".${didYouMean(id, names)} Run \`cka-lab labs\` to list the labs.`;
+  return `Unknown lab "${printable(id)}".${suggestTopic(store, id, names)} Run \`cka-lab labs\` to list the labs.`;
 }
 
 /** Returns the open lab with its values. The retry of an exam task also keeps the task's hosts. */

@@ -41,6 +41,8 @@ const labs = [
   ),
 ];
 
+const setOffer = 'For new tasks on this topic, run `cka-lab exam start storage`.';
+
 let now: number;
 let store: MemorySessionStore;
 let session: Session;
@@ -75,12 +77,12 @@ it.each<[string, ExamOptions, unknown[]]>([
   [
     'more tasks than there are',
     { domain: ['storage'], tasks: 9 },
-    [0, 0, 4, 24, 'You requested 9 tasks, but only 4 labs match your selection.'],
+    [0, 0, 4, 24, 'You requested 9 tasks, but only 4 labs match your selection.', setOffer],
   ],
   [
     'more minutes than there are labs for',
     { domain: ['storage'], minutes: 90 },
-    [0, 0, 4, 24, 'You requested 90 minutes, but the matching labs fill only 24.'],
+    [0, 0, 4, 24, 'You requested 90 minutes, but the matching labs fill only 24.', setOffer],
   ],
   ['a short one of everything', { minutes: 30 }, [1, 2, 1, 30]],
 ])('%s', (_, options, expected) => expect(summarizeGeneratedExam(options)).toEqual(expected));
@@ -88,8 +90,8 @@ it.each<[string, ExamOptions, unknown[]]>([
 it.each<[string, ExamOptions, string]>([
   [
     'random',
-    { domain: ['storag'] },
-    'Unknown domain "storag". Did you mean storage? The domains are cluster-architecture, workloads-scheduling, services-networking, storage and troubleshooting.',
+    { domain: ['storge'] },
+    'Unknown domain "storge". Did you mean storage? The domains are cluster-architecture, workloads-scheduling, services-networking, storage and troubleshooting.',
   ],
   [
     'random',
@@ -162,7 +164,7 @@ it("orders failed labs by points lost, using each lab's latest standalone or exa
 });
 
 it('mixes the domains of a random exam, in the same order for the same seed', () => {
-  const draw = (): string[] => session.exam.drawn(5, {}).tasks.map(({ domain }) => domain);
+  const draw = (): string[] => session.exam.drawn('random', 5, {}).tasks.map(({ domain }) => domain);
   const changes = draw().filter((domain, i, all) => i > 0 && domain !== all[i - 1]);
   expect(changes.length).toBeGreaterThan(2 * new Set(draw()).size);
   expect(draw()).toEqual(draw());

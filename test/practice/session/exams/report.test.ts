@@ -140,11 +140,22 @@ const elsewhere: Finding = {
 };
 const closed: Finding = { expected: 'an answer', found: 'none' };
 
-it('says that the hard exam does not count', () => {
+it('says that a failed hard exam does not count', () => {
   const record: ExamRecord = { ...bad, exam: 'hard', title: 'Hard exam', part: true };
   expect(formatWholeReport(reportAfter(record), style).split('\n')[2]).toBe(
-    'The hard exam counts neither toward your estimate nor as your recent exam.',
+    'A hard exam that is not passed changes neither your estimate nor your recent exam.',
   );
+});
+
+it.each([20, 90])('gives a set with %i points no verdict and no pass mark', (score) => {
+  const record: ExamRecord = { ...bad, exam: 'topic', title: 'New tasks: Helm', part: true, score };
+  const text = formatWholeReport(reportAfter(record), style);
+
+  expect(text.split('\n').slice(1, 3)).toEqual([
+    `${score} of 100 points, time 2:00:00 of 2:00:00`,
+    'Tasks on a topic of your choice can prove skills, but do not change your estimate.',
+  ]);
+  expect(text).not.toMatch(/\b66\b|to pass/);
 });
 
 it('reports a low score in the first exam without a verdict', () => {

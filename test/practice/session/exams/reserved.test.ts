@@ -38,8 +38,8 @@ describe('before the exam', () => {
     const { session, progress } = student;
     finishExam(student, 'mock-a');
     const drawn = Array.from({ length: 10 }, (_, seed) => [
-      session.exam.drawn(seed, {}),
-      session.exam.drawn(seed, { domain: ['storage'] }),
+      session.exam.drawn('random', seed, {}),
+      session.exam.drawn('random', seed, { domain: ['storage'] }),
     ]);
     const shown = [session.labs(), session.exam.offers(), session.exam.report(), drawn, readPages(), readTutorials()];
     expect(reservedLabs).toHaveLength(16);

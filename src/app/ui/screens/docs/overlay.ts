@@ -1,13 +1,28 @@
 // Opens and closes the documentation, and hands its examples to the editor or the terminal underneath.
 import { deepEqual } from '#lib/json.ts';
-import { type DocsPage, type FoundPage, manifestFileName, type PagePart } from '#practice/labs/index.ts';
+import { type DocsPage, type FoundPage, manifestFileName, type PagePart, type Tutorial } from '#practice/labs/index.ts';
 import type { DocsPassage } from '#practice/labs/pages/passages.ts';
+import type { DocsReader } from '#practice/session/closedDocs.ts';
 import { rulesOf } from '#practice/session/index.ts';
 import type { App, DocsTarget, KeptPage } from '../../context.ts';
+import { toTutorialPage, tutorialPageId } from '../../text/tutorialPage.ts';
 import { askToOpenDocs } from './examQuestion.ts';
 
-export const areSectionsClosed = ({ session, screen }: App): boolean =>
-  session.areDocsSectionsClosed(screen.isOfLab ? 'atLab' : 'otherScreen');
+const readerOf = ({ screen }: App): DocsReader => (screen.isOfLab ? 'atLab' : 'otherScreen');
+
+export const areSectionsClosed = (app: App): boolean => app.session.areDocsSectionsClosed(readerOf(app));
+
+/** With `skills`, only the pages on those, closest first. */
+export const listTutorialPages = (app: App, skills?: readonly string[]): DocsPage[] =>
+  app.session
+    .listReadableTutorials(readerOf(app), skills)
+    .map((tutorial) => toTutorialPage(tutorial, app.deps.translations));
+
+/** Opens the list of pages instead if the tutorials are closed. */
+export function openTutorialPage(app: App, tutorial: Pick<Tutorial, 'id'>): void {
+  const page = listTutorialPages(app).find(({ id }) => id === tutorialPageId(tutorial));
+  app.docs.open(undefined, page);
+}
 
 export class DocsOverlay {
   isOpen = false;
@@ -49,7 +64,8 @@ export class DocsOverlay {
     const isNewItem = taskKey !== this.taskKey || !deepEqual(itemPassage, this.itemPassage);
     this.itemPassage = itemPassage;
 
-    if (taskKey !== this.taskKey) this.reading = undefined;
+    const isClosedNow = this.reading?.page.group === 'tutorials' && listTutorialPages(this.app).length === 0;
+    if (taskKey !== this.taskKey || isClosedNow) this.reading = undefined;
     this.taskKey = taskKey;
     if (!this.isOpen) this.openedAt = this.app.deps.now();
     this.isOpen = true;

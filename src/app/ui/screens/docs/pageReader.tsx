@@ -15,12 +15,13 @@ import { ScrollView, useScroll } from '../../frame/scrollView.tsx';
 import { Lines } from '../../frame/text.tsx';
 import { renderCodeLines } from '../../text/code.ts';
 import { listFurtherLinks, listShownSections, renderSources } from '../../text/docsPage.ts';
+import { renderDiffLine } from '../../text/drillCommands.ts';
 import { languageOfFence } from '../../text/highlight.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { docsLinkLines } from '../../text/task.ts';
 import type { TextStyle } from '../../text/textStyle.ts';
 import { formatPageTitle } from '../../text/titles.ts';
-import { fitToWidth, stripStyles } from '../../text/width.ts';
+import { fitToWidth, stripStyles, truncateToWidth } from '../../text/width.ts';
 import { DocsFrame, measureDocs } from './frame.tsx';
 import { areSectionsClosed, type DocsOverlay } from './overlay.ts';
 
@@ -58,6 +59,8 @@ function renderPage({ page, words, passage }: FoundPage, isClosed: boolean, styl
     const first = lines.length;
     if (part.fence === undefined && part.text.startsWith('## ')) headings.push(first);
     if (part.fence === undefined) lines.push(...renderMarkdown(part.text, width, theme));
+    else if (part.fence === 'diff')
+      lines.push(...codeBlockLines(part).map((line) => truncateToWidth(renderDiffLine(line, theme), width)));
     else lines.push(...renderCodeLines(codeBlockLines(part), width, theme, languageOfFence(part.fence)));
     if (/^(yaml|bash)/.test(part.fence ?? '')) examples.push({ part, first, last: lines.length - 1 });
     lines.push('');

@@ -1,6 +1,7 @@
 // The documentation: the list of pages with its search, and one page.
 import { useMemo, useState } from 'react';
 import { type DocsPage, type FoundPage, pageGroups } from '#practice/labs/index.ts';
+import type { App } from '../../context.ts';
 import { type Action, closeAction, enterAction } from '../../frame/actions.ts';
 import { useApp, useKeys } from '../../frame/hooks.ts';
 import { startsWord } from '../../frame/input.ts';
@@ -9,8 +10,16 @@ import { SearchField, useSearch } from '../../frame/search.tsx';
 import { Line } from '../../frame/text.tsx';
 import { formatPageTitle } from '../../text/titles.ts';
 import { DocsFrame, measureDocs } from './frame.tsx';
-import { areSectionsClosed, type DocsOverlay } from './overlay.ts';
+import { areSectionsClosed, type DocsOverlay, listTutorialPages } from './overlay.ts';
 import { PagePreview, PageReader } from './pageReader.tsx';
+
+/** The tutorials are found by their topic or their title. Their text would compete with the reference pages. */
+function findTutorialPages(app: App, query: string): DocsPage[] {
+  const text = query.trim().toLowerCase();
+  const skills = app.session.findTopic(query)?.skills.map(({ id }) => id) ?? [];
+  const byTitle = listTutorialPages(app).filter(({ id, title }) => id === text || title.toLowerCase().includes(text));
+  return [...new Set([...listTutorialPages(app, skills), ...byTitle])];
+}
 
 /** Without a query, the task's pages come first, and the others are grouped. */
 function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<FoundPage>[] {
@@ -27,7 +36,9 @@ function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<Fou
     const matchesTranslation = (page: DocsPage): boolean =>
       titleOf(page) !== page.title && titleOf(page).includes(query.trim()) && !found.some((one) => one.page === page);
     const byTitle = pages.all().flatMap((page) => (matchesTranslation(page) ? [{ page, words: [] }] : []));
-    const rows = [...found, ...byTitle].map(toRow);
+    const rows = [...found, ...byTitle, ...findTutorialPages(app, query).map((page) => ({ page, words: [] }))].map(
+      toRow,
+    );
     if (query.trim() !== '') return rows;
 
     const toSection = (key: string, own: readonly ListRow<FoundPage>[]) =>
@@ -36,9 +47,9 @@ function useSearchRows(query: string, related: readonly DocsPage[]): ListRow<Fou
     const relatedRows = related.map((page) => toRow({ page, words: [] }));
     return [
       ...toSection('task', relatedRows),
-      ...Object.keys(pageGroups).flatMap((key) => toSection(key, rowsOf(key))),
+      ...[...Object.keys(pageGroups), 'tutorials'].flatMap((key) => toSection(key, rowsOf(key))),
     ];
-  }, [pages, query, isClosed, related, translations]);
+  }, [app, pages, query, isClosed, related, translations]);
 }
 
 /** The app gives it a new key when the task changes, which clears the search. */

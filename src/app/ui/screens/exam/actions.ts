@@ -4,14 +4,17 @@ import { hardExam } from '#practice/labs/index.ts';
 import { type ExamOptions, rulesOf } from '#practice/session/index.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
-import { formatLabTitle } from '../../text/titles.ts';
+import { formatLabTitle, translateSentence } from '../../text/titles.ts';
 import { hasUnsavedWork } from '../lab/start.ts';
 import { confirmIfRunning } from './commands.ts';
 
-export function startExam(app: App, id: string, minutes: number, chosen: ExamOptions): void {
+/** `limit` is undefined for a set, whose tasks decide it, and starts without a question if nothing is to be said. */
+export function startExam(app: App, id: string, limit: number | undefined, chosen: ExamOptions): void {
   const options = { ...chosen, drawnAt: app.upcoming.drawnAt };
   app.upcoming.select({ kind: 'exam', id, options });
 
+  const { notes, caveat, set } = app.session.exam.preview(id, options);
+  const minutes = limit ?? set?.minutes ?? 0;
   const open = app.session.current();
   const discardsWork = hasUnsavedWork(app, open);
   const question = discardsWork
@@ -28,9 +31,19 @@ export function startExam(app: App, id: string, minutes: number, chosen: ExamOpt
       app.navigate('exam');
       if (first) openTask(app, first.n);
     });
-  const warning = id === hardExam.id ? ` ${app.translate('exam.tooMuchWork')}` : '';
-  const version = app.translate('exam.version', { version: app.deps.getKubernetesVersion() });
-  app.confirm(`${question}${warning} ${version}`, start, { defaultsToNo: discardsWork });
+  const notices = [
+    ...notes.map((note) => translateSentence(app.deps.translations, note)),
+    ...(id === hardExam.id ? [app.translate('exam.tooMuchWork')] : []),
+    ...(caveat ? [app.translate(`exam.caveats.${caveat}`)] : []),
+    app.translate('exam.version', { version: app.deps.getKubernetesVersion() }),
+  ];
+  if (limit === undefined && notes.length === 0 && !discardsWork) start();
+  else app.confirm([question, ...notices].join(' '), start, { defaultsToNo: discardsWork });
+}
+
+/** Starts new tasks on a topic. `id` is its name, or `topic` for the skills in `chosen`. */
+export function startSet(app: App, id: string, chosen: ExamOptions = {}): void {
+  app.busy(app.translate('exam.preparing'), () => startExam(app, id, undefined, chosen));
 }
 
 /** Shows the displayed task with the exam's terminal, which stays open from one task to the next. */

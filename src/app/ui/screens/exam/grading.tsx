@@ -1,7 +1,7 @@
 // Finishes an exam: grades its tasks one at a time, shows the progress, and then the results.
 
 import { tryOr } from '#lib/errors.ts';
-import { isHardExam } from '#practice/progress/index.ts';
+import { isHardExam, isTopicExam } from '#practice/progress/index.ts';
 import type { App } from '../../context.ts';
 import type { Action } from '../../frame/actions.ts';
 import { useApp } from '../../frame/hooks.ts';
@@ -84,7 +84,9 @@ export function finishAction(app: App, priority: number): Action {
   ].join(' ');
   const discardQuestion = [
     app.translate('exam.confirm.untouched'),
-    ...(isHardExam(app.exam.running) ? [] : [app.translate('exam.confirm.lowersEstimate')]),
+    ...(isHardExam(app.exam.running) || isTopicExam(app.exam.running)
+      ? []
+      : [app.translate('exam.confirm.lowersEstimate')]),
   ].join(' ');
   const finish = (): void => finishExam(app);
   const ask = (): void => {

@@ -81,7 +81,7 @@ function ExamTaskScreen({ terminals }: { terminals: WorkTerminals }) {
       onCommand={() => warnOfWrongHost(app, terminals)}
       about={['help.examTask']}
       isGraded
-      allowsBoxes
+      allowsBoxes={panes.page !== undefined}
     />
   );
 }

@@ -1,5 +1,6 @@
 // The rows of the home screen's lists: the items of a day, and the exercises for one skill.
 
+import { type Tutorial, topicExamId } from '#practice/labs/index.ts';
 import type { SlipKind } from '#practice/labs/slips.ts';
 import { type PlanItem, targetOf } from '#practice/progress/study/index.ts';
 import {
@@ -19,6 +20,7 @@ import { outcomeMarkOf } from '../../text/planItem.ts';
 import { formatReportedTitle } from '../../text/report.ts';
 import { formatTaskTitle } from '../../text/titles.ts';
 import { startDrills } from '../drill/start.ts';
+import { startSet } from '../exam/actions.ts';
 import { openLab, openRepair, openTest } from '../lab/start.ts';
 import { openTutorial } from '../sandbox/open.ts';
 import { tutorialText } from '../tutorial/text.ts';
@@ -41,6 +43,8 @@ export interface HomeRow {
   /** The item cannot count yet, so the row is not offered. */
   isWaiting?: boolean;
   isOptional?: boolean | undefined;
+  /** Set if the row is a tutorial, whose page Docs then opens. */
+  tutorial?: Pick<Tutorial, 'id'>;
   run(): void;
 }
 
@@ -89,6 +93,7 @@ export function toItemRow(app: App, item: PlanItem): HomeRow {
     isNext: cause.kind === 'in-progress',
     about: describeItem(app, item),
     ...(cause.kind === 'slip-habit' && { slip: cause.slip }),
+    ...(kind === 'tutorial' && { tutorial: item }),
     ...describeWait(app, item),
     run: () => openPlanItem(app, item),
   };
@@ -176,6 +181,7 @@ export function listSkillRows(app: App, snapshot: ProgressSnapshot, skill: strin
       const title = tutorialText(deps.translations, tutorial, 'title');
       return {
         ...row('tutorial', id, title, minutes, () => openTutorial(app, id)),
+        tutorial,
         ...(isSkipped ? { right: app.translate('home.states.skipped') } : state === 'finished' && finished),
       };
     });
@@ -207,6 +213,7 @@ export function listSkillRows(app: App, snapshot: ProgressSnapshot, skill: strin
       ? [row('drill', skill, drillTitle, drillMinutes, () => startDrills(app, `skill-${skill}`))]
       : []),
     row('test', test?.id ?? '', app.translate('map.test'), test?.minutes, startTest),
+    row('exam', skill, app.translate('map.set'), undefined, () => startSet(app, topicExamId, { skill: [skill] })),
   ];
   return { losses, tutorials, labs, others };
 }

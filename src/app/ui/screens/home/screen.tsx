@@ -1,4 +1,5 @@
 // The home screen: one figure, the list of the day, the slips that recur, and the skills or the course.
+
 import { useMemo, useState } from 'react';
 import { isDayEnding, type RecurringSlip, rankBySkills, type StudyPlan } from '#practice/progress/study/index.ts';
 import type { LossView, ProgressSnapshot } from '#practice/session/index.ts';
@@ -10,6 +11,7 @@ import { isWide } from '../../frame/panel.tsx';
 import { Screen } from '../../frame/screen.tsx';
 import { countDays, describeExamDay } from '../../text/estimate.ts';
 import type { RatedSkill } from '../../text/skillBars.ts';
+import { openTutorialPage } from '../docs/overlay.ts';
 import { completeInBackground } from '../results/background.ts';
 import { HomeBody, type HomeContent, SkillsBody } from './body.tsx';
 import { firstStartScreen } from './firstStart.tsx';
@@ -84,10 +86,13 @@ function Home({ content }: { content: HomeContent }) {
   // The skills open where the user is working.
   const skill = focus === 'today' ? undefined : (chosen ?? skills.find(({ id }) => id === planned[0]) ?? skills[0]);
   const choice = useSkillChoice(snapshot, skill);
-  const openDocs = (): void => app.docs.open(undefined, skill && rankBySkills(app.session.pages.all(), [skill.id])[0]);
   const isEarly = tomorrow && !choice && day.selected?.mark !== 'current';
   const slip = choice ? undefined : (slips.selected ?? snapshot.slips.find(({ kind }) => kind === day.selected?.slip));
   const row = (choice ?? day).selected;
+  const openDocs = (): void =>
+    row?.tutorial && focus !== 'skills'
+      ? openTutorialPage(app, row.tutorial)
+      : app.docs.open(undefined, skill && rankBySkills(app.session.pages.all(), [skill.id])[0]);
   const start =
     row?.isWaiting || focus === 'skills' ? [] : [enterAction(() => row?.run(), isEarly ? 'startEarly' : 'start')];
   const actions: Action[] = [

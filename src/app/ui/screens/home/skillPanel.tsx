@@ -84,7 +84,7 @@ export function SkillPanel({
 }: SkillPanelProps) {
   const app = useApp();
   const { theme } = app;
-  const advice = nameAdvice(detail);
+  const advice = isFocused && selected === rows.at(-1) ? 'set' : nameAdvice(detail);
   const heading = advice && height > panelRows + 3 ? [theme.quiet(`  ${app.translate(`map.advice.${advice}`)}`)] : [];
   const listHeight = height - panelRows - heading.length;
   // While the arrow keys move through the skills, this shows where the selection will be.

@@ -1,6 +1,6 @@
 // The custom exam screen: selects domains, skills, previously failed labs and the time limit.
 import { useMemo, useState } from 'react';
-import type { ExamDomain } from '#practice/labs/index.ts';
+import { type ExamDomain, topicExamId } from '#practice/labs/index.ts';
 import { type ExamSelection, SessionError } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
 import { type Action, backAction } from '../../frame/actions.ts';
@@ -16,7 +16,6 @@ interface TopicItem {
   title: string;
   domain: ExamDomain;
   skill?: string;
-  labs: number;
 }
 
 /** The increment of the time limit, in minutes. */
@@ -32,25 +31,20 @@ interface CustomExamOptions {
 }
 
 function listTopics({ session, deps: { translations } }: App): TopicItem[] {
-  const labs = session.labs().map(({ lab }) => lab);
   const readiness = session.progress.readiness();
-  return readiness.domains
-    .flatMap(({ domain }): TopicItem[] => [
-      {
-        title: formatDomainTitle(translations, domain),
+  return readiness.domains.flatMap(({ domain }): TopicItem[] => [
+    {
+      title: formatDomainTitle(translations, domain),
+      domain,
+    },
+    ...readiness.skills
+      .filter((skill) => skill.domain === domain)
+      .map((skill) => ({
+        title: formatSkillTitle(translations, skill),
         domain,
-        labs: labs.filter((lab) => lab.domain === domain).length,
-      },
-      ...readiness.skills
-        .filter((skill) => skill.domain === domain)
-        .map((skill) => ({
-          title: formatSkillTitle(translations, skill),
-          domain,
-          skill: skill.id,
-          labs: labs.filter(({ skills }) => skills?.includes(skill.id)).length,
-        })),
-    ])
-    .filter((topic) => topic.labs > 0);
+        skill: skill.id,
+      })),
+  ]);
 }
 
 const isChecked = (topic: TopicItem, { topics }: CustomExamOptions): boolean =>
@@ -69,10 +63,10 @@ function toggleItem(
   return { ...options, topics: [...others, ...siblings, ...(isChecked(item, options) ? [] : [item])] };
 }
 
-function topicRow(app: App, item: TopicItem, options: CustomExamOptions): ListRow<TopicItem> {
+function topicRow(item: TopicItem, options: CustomExamOptions): ListRow<TopicItem> {
   const some = !item.skill && options.topics.some(({ domain }) => domain === item.domain);
   const text = `${item.skill ? '    ' : ''}${checkbox(isChecked(item, options), some)} ${item.title}`;
-  return { cells: [text, app.translate('exam.custom.labs', { count: item.labs })], item };
+  return { cells: [text], item };
 }
 
 /** Describes the exam for the options. `minutes` is set only if an exam can be drawn. */
@@ -83,13 +77,20 @@ function previewExam(app: App, { topics, ...options }: CustomExamOptions, seed: 
     preferUnseen: true,
     ...options,
   };
+  const id = topics.length > 0 && !options.failed ? topicExamId : 'random';
   try {
-    const { tasks, minutes, notes } = app.session.exam.drawn(seed, selection);
+    const { tasks, minutes, notes } = app.session.exam.drawn(id, seed, selection);
     const name = notes.length > 0 && minutes < (options.minutes ?? 0) ? 'shortened' : 'size';
-    return { selection, description: app.translate(`exam.custom.${name}`, { count: tasks.length, minutes }), minutes };
+    return {
+      id,
+      selection,
+      description: app.translate(`exam.custom.${name}`, { count: tasks.length, minutes }),
+      minutes,
+    };
   } catch (error) {
     if (!(error instanceof SessionError)) throw error;
     return {
+      id,
       selection,
       description: app.translate(options.failed ? 'exam.custom.noFailedLabs' : 'exam.custom.noLabs'),
     };
@@ -100,11 +101,11 @@ function CustomExam({ topics, seed }: { topics: readonly TopicItem[]; seed: numb
   const app = useApp();
   const [options, setOptions] = useState<CustomExamOptions>({ topics: [], failed: false });
   const [practice, setPractice] = useState(false);
-  const { selection, description, minutes } = useMemo(() => previewExam(app, options, seed), [app, options, seed]);
+  const { id, selection, description, minutes } = useMemo(() => previewExam(app, options, seed), [app, options, seed]);
   const start = (): void =>
     minutes === undefined
       ? app.showMessage(description)
-      : startExam(app, 'random', minutes, { ...selection, seed, practice });
+      : startExam(app, id, minutes, { ...selection, seed, practice });
   const addSteps = (steps: number): void => {
     if (minutes !== undefined)
       setOptions({ ...options, minutes: Math.max(1, Math.round(minutes / minutesStep) + steps) * minutesStep });
@@ -118,14 +119,14 @@ function CustomExam({ topics, seed }: { topics: readonly TopicItem[]; seed: numb
   ];
   const rows: ListRow<TopicItem | 'failed'>[] = [
     { cells: [`${checkbox(options.failed)} ${app.translate('exam.failedOnly')}`], item: 'failed' },
-    ...topics.map((topic) => topicRow(app, topic, options)),
+    ...topics.map((topic) => topicRow(topic, options)),
   ];
   return (
     <ListScreen
       section="exams"
       title={app.translate('exam.list.custom')}
       note={formatPracticeMode(app, practice)}
-      columns={['fill', 'right']}
+      columns={['fill']}
       rows={rows}
       onOpen={start}
       openName="start"

@@ -1,4 +1,5 @@
 // The list of available exams and previous attempts.
+
 import { useState } from 'react';
 import { hardExam } from '#practice/labs/index.ts';
 import type { ExamRecord } from '#practice/progress/index.ts';
@@ -11,7 +12,7 @@ import type { ListRow } from '../../frame/list.tsx';
 import { ListScreen } from '../../frame/listScreen.tsx';
 import { formatClockDuration } from '../../text/duration.ts';
 import { renderMark } from '../../text/glyphs.ts';
-import { describeExamScore, formatReportTitle } from '../../text/report.ts';
+import { describeExamScore, formatReportTitle, hasVerdict } from '../../text/report.ts';
 import { formatExamTitle } from '../../text/titles.ts';
 import { alignRight } from '../../text/width.ts';
 import { startExam } from '../exam/actions.ts';
@@ -50,7 +51,7 @@ function recordRow({ theme, deps: { translations } }: App, item: ExamRecord): Li
   return {
     item,
     cells: [`${formatLocalTime(item.at)}  ${formatReportTitle(item, translations)}`, result],
-    mark: item.exam === placementTest.id ? undefined : renderMark(isPassed ? 'passed' : 'failed', theme),
+    mark: hasVerdict(item) ? renderMark(isPassed ? 'passed' : 'failed', theme) : undefined,
     isSpanning: true,
   };
 }

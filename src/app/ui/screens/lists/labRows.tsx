@@ -9,9 +9,9 @@ import { List, type ListRow } from '../../frame/list.tsx';
 import { SearchField } from '../../frame/search.tsx';
 import { Line, Paragraph } from '../../frame/text.tsx';
 import { renderMark } from '../../text/glyphs.ts';
-import { formatDomainTitle, formatLevel } from '../../text/titles.ts';
+import { formatDomainTitle, formatLevel, formatTopicTitle } from '../../text/titles.ts';
 import { widthOf } from '../../text/width.ts';
-import { incidentId, type LabSearch } from './labSearch.ts';
+import { incidentId, type LabSearch, setId } from './labSearch.ts';
 
 /** A lab remains open after it is solved, but is shown as solved. */
 const stateOf = (app: App, { state }: LabSummary): LabSummary['state'] =>
@@ -49,13 +49,15 @@ const familyRow = (app: App, { id, title }: Pick<FamilySummary, 'id' | 'title'>)
 const domainIds = Object.keys(domains).filter((id): id is keyof typeof domains => id in domains);
 
 /** Search results are ordered by relevance, so they have no headings. */
-function listRows(app: App, { matches, families, hasIncident, filter }: LabSearch): ListRow<string>[] {
+function listRows(app: App, { matches, families, hasIncident, topic, filter }: LabSearch): ListRow<string>[] {
   const incident = hasIncident ? [familyRow(app, { id: incidentId, title: app.translate('labs.incident') })] : [];
   const rowsOf = (isListed: (domain: string) => boolean): ListRow<string>[] => [
     ...matches.filter(({ lab }) => isListed(lab.domain)).map((summary) => labRow(app, summary)),
     ...families.filter(({ domain }) => isListed(domain)).map((family) => familyRow(app, family)),
   ];
-  if (filter.query !== '') return [...rowsOf(() => true), ...incident];
+  const set = topic && app.translate('labs.set', { topic: formatTopicTitle(app.deps.translations, topic) });
+  if (filter.query !== '')
+    return [...(set ? [familyRow(app, { id: setId, title: set })] : []), ...rowsOf(() => true), ...incident];
   const byDomain = domainIds.flatMap((domain) => {
     const rows = rowsOf((one) => one === domain);
     return rows.length === 0 ? [] : [{ cells: [formatDomainTitle(app.deps.translations, domain)] }, ...rows];

@@ -31,6 +31,9 @@ function rankByTitle(labs: readonly LabSummary[], query: string): LabSummary[] {
 /** The ID of the row that starts an incident. */
 export const incidentId = 'incident';
 
+/** The ID of the row that starts new tasks on the topic of the search. */
+export const setId = 'set';
+
 /** Generated tasks have every difficulty, and the next one is always new. Their titles are in the user's language. */
 function matchesGenerated(words: readonly string[], { query, state = 'new' }: LabFilter): boolean {
   const text = ['generated', ...words].join(' ').toLowerCase();
@@ -48,7 +51,8 @@ export type LabSearch = ReturnType<typeof useLabSearch>;
 
 /** The first matching lab is selected if the selected entry does not match. */
 export function useLabSearch(labs: readonly LabSummary[], allFamilies: readonly FamilySummary[], initialId?: string) {
-  const incidentTitle = useApp().translate('labs.incident');
+  const app = useApp();
+  const incidentTitle = app.translate('labs.incident');
   const [choices, setChoices] = useState<Omit<LabFilter, 'query'>>({});
   const [chosenId, select] = useState(initialId);
 
@@ -61,10 +65,12 @@ export function useLabSearch(labs: readonly LabSummary[], allFamilies: readonly 
     matchesGenerated([id, title, domain, ...skills], filter),
   );
   const hasIncident = matchesGenerated([incidentId, 'troubleshooting', incidentTitle], filter);
+  const topic = useMemo(() => app.session.findTopic(filter.query), [app, filter.query]);
   const ids = [
     ...matches.map(({ lab }) => lab.id),
     ...families.map(({ id }) => id),
     ...(hasIncident ? [incidentId] : []),
+    ...(topic ? [setId] : []),
   ];
   const selectedId: string | undefined = ids.find((id) => id === chosenId) ?? ids[0];
   const update = (change: typeof choices): void => {
@@ -76,6 +82,7 @@ export function useLabSearch(labs: readonly LabSummary[], allFamilies: readonly 
     matches,
     families,
     hasIncident,
+    topic,
     filter,
     selectedId,
     selected: matches.find(({ lab }) => lab.id === selectedId),

@@ -12,10 +12,11 @@ import { formatClockDuration } from '../../text/duration.ts';
 import { renderMarkdown } from '../../text/markdown.ts';
 import { wrapText } from '../../text/textStyle.ts';
 import { formatFamilyTitle } from '../../text/titles.ts';
+import { startSet } from '../exam/actions.ts';
 import { startLab, stopAction } from '../lab/start.ts';
 import { listSectionFooter } from './actions.ts';
 import { formatLabState, LabTable } from './labRows.tsx';
-import { incidentId, type LabSearch, useLabSearch } from './labSearch.ts';
+import { incidentId, type LabSearch, setId, useLabSearch } from './labSearch.ts';
 import { showFamilyLevels, showIncidentLevels } from './levels.tsx';
 
 const readLabs = ({ session, deps }: App) => ({
@@ -29,9 +30,10 @@ const readLabs = ({ session, deps }: App) => ({
 });
 
 /** Continues the selected lab if it is open, and otherwise starts it. Generated tasks offer their levels first. */
-function openSelection(app: App, { selected, selectedFamily, selectedId }: LabSearch): void {
+function openSelection(app: App, { selected, selectedFamily, selectedId, filter }: LabSearch): void {
   if (selectedFamily) showFamilyLevels(app, selectedFamily);
   else if (selectedId === incidentId) showIncidentLevels(app);
+  else if (selectedId === setId) startSet(app, filter.query.trim());
   else if (selected?.state === 'open') app.busy(app.translate('app.opening'), () => app.work('lab', selected.lab.id));
   else if (selected) startLab(app, selected.lab);
 }
@@ -51,7 +53,11 @@ const listActions = (app: App, search: LabSearch, stop: Action | undefined): Act
 function describeSelection(app: App, { selected, selectedFamily, selectedId }: LabSearch, open?: OpenLab): ItemDetails {
   const { theme } = app;
   if (!selected) {
-    const about = selectedFamily ? 'labs.aboutGenerated' : 'incident.intro';
+    const about = selectedFamily
+      ? 'labs.aboutGenerated'
+      : selectedId === setId
+        ? 'exam.caveats.topic'
+        : 'incident.intro';
     const count = selectedFamily?.solved;
     return {
       title: app.translate('app.about'),

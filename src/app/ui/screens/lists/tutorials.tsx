@@ -2,9 +2,11 @@
 import type { Tutorial } from '#practice/labs/index.ts';
 import type { TutorialSummary } from '#practice/session/index.ts';
 import type { App, AppScreen } from '../../context.ts';
+import { docsAction } from '../../frame/actions.ts';
 import type { ListRow } from '../../frame/list.tsx';
 import { ListScreen } from '../../frame/listScreen.tsx';
 import { renderMark } from '../../text/glyphs.ts';
+import { openTutorialPage } from '../docs/overlay.ts';
 import { openTutorial } from '../sandbox/open.ts';
 import { tutorialText } from '../tutorial/text.ts';
 import { listSectionFooter } from './actions.ts';
@@ -38,7 +40,10 @@ export function tutorialsScreen(app: App): AppScreen {
       initial={tutorials.find(({ tutorial }) => tutorial.id === suggested)?.tutorial}
       onOpen={({ id }) => openTutorial(app, id)}
       openName="start"
-      actions={() => listSectionFooter(app)}
+      actions={(selected) => [
+        ...(selected ? [{ ...docsAction(() => openTutorialPage(app, selected)), priority: 6 }] : []),
+        ...listSectionFooter(app),
+      ]}
       upcoming={({ id }) => ({ kind: 'tutorial', id })}
       describe={(tutorial) => tutorialText(app.deps.translations, tutorial, 'summary')}
     />

@@ -1,8 +1,8 @@
 // The exam report: the score, the tasks that lost points first, and the hint for the selected one.
 
 import { useMemo, useState } from 'react';
-import { isHardExam, listLossesFirst } from '#practice/progress/index.ts';
-import { type ProgressChanges, placementTest } from '#practice/progress/study/index.ts';
+import { isTopicExam, listLossesFirst } from '#practice/progress/index.ts';
+import type { ProgressChanges } from '#practice/progress/study/index.ts';
 import type { SavedDiagnosis } from '#practice/review/record.ts';
 import { listLostPassages } from '#practice/session/exams/passages.ts';
 import { addDiagnoses, type ExamReport, type TaskReport } from '#practice/session/index.ts';
@@ -18,7 +18,14 @@ import { renderCodeLines } from '../../text/code.ts';
 import { formatMonthDay } from '../../text/dates.ts';
 import { formatClockDuration } from '../../text/duration.ts';
 import { markOfPoints, renderMark } from '../../text/glyphs.ts';
-import { formatReportedTitle, formatReportTitle, renderAnalysis, renderDomainPoints } from '../../text/report.ts';
+import {
+  describeKindCaveat,
+  formatReportedTitle,
+  formatReportTitle,
+  hasVerdict,
+  renderAnalysis,
+  renderDomainPoints,
+} from '../../text/report.ts';
 import { renderScoreScale, renderTargetBar, targetColumnOf } from '../../text/scales.ts';
 import { renderSlipNotes } from '../../text/slips.ts';
 import { wrapText } from '../../text/textStyle.ts';
@@ -42,27 +49,31 @@ import { allChecksAction, PartsPanel, useResultHint } from './hints.tsx';
 import { listLessonRows, nextPlanRow } from './next.tsx';
 import { describeExamChanges, renderSummary, type Summary } from './summary.tsx';
 
-/** The first exam only shows where to start, so it has no verdict. */
 function summarize(
   app: App,
   { exam, score, pass, passed, tasks, time }: ExamReport,
   changes: ProgressChanges,
 ): Summary {
   const { theme } = app;
-  const name = exam === placementTest.id ? 'none' : passed ? 'passed' : 'failed';
+  const isSet = isTopicExam({ exam });
+  const name = !hasVerdict({ exam }) ? 'none' : passed ? 'passed' : 'failed';
   const solved = { count: tasks.filter(({ points }) => points === 100).length, total: tasks.length };
   return {
     value: score,
     mark: name,
-    verdict: app.translate(`result.exam.verdicts.${name}`, { count: Math.abs(Math.floor(score) - pass) }),
+    verdict: app.translate(`result.exam.verdicts.${isSet ? 'set' : name}`, {
+      count: Math.abs(Math.floor(score) - pass),
+    }),
     lines: [
       app.translate('result.exam.solved', { ...solved, minutes: Math.ceil(time / 60_000) }),
       describeExamChanges(app, changes),
     ],
-    renderSide: (width) => [
-      '',
-      ...renderScoreScale(score, passed ? theme.success : theme.accent, app.textStyle(width)),
-    ],
+    ...(!isSet && {
+      renderSide: (width: number) => [
+        '',
+        ...renderScoreScale(score, passed ? theme.success : theme.accent, app.textStyle(width)),
+      ],
+    }),
   };
 }
 
@@ -260,7 +271,8 @@ function ExamResult({ initial, readMistakes, onShown, back, notice }: ExamResult
     : checks;
   const noticeLines = notice ? wrapText(notice, app.size.columns - 4).slice(0, 3) : [];
   const slipNotes = useSlipNotes(report, readMistakes().size);
-  const caveat = isHardExam(report) ? wrapText(app.translate('report.hard'), app.size.columns - 4) : [];
+  const kindCaveat = describeKindCaveat(report, app.deps.translations);
+  const caveat = kindCaveat ? wrapText(kindCaveat, app.size.columns - 4) : [];
   const summary = [...renderSummary(app, summarize(app, report, changes)), ...caveat, ...slipNotes, ...noticeLines];
   const room = bodyHeight(app.size) - summary.length;
 

@@ -1,4 +1,5 @@
 // The Next panel of a result: what Enter starts, and the alternatives.
+
 import { useState } from 'react';
 import type { RepairedTask } from '#practice/progress/index.ts';
 import { type PlanItem, targetOf } from '#practice/progress/study/index.ts';
@@ -9,11 +10,13 @@ import { useApp } from '../../frame/hooks.ts';
 import { List } from '../../frame/list.tsx';
 import { Panel, panelRows } from '../../frame/panel.tsx';
 import { formatReportedTitle } from '../../text/report.ts';
+import { openTutorialPage } from '../docs/overlay.ts';
 import { formatItemTitle, labelOf } from '../home/itemText.ts';
 import { formatMinutes } from '../home/rows.ts';
 import { continueDay, findNextItem, isLeft, isUnsolved, readToday } from '../home/today.ts';
 import { formatDayProgress } from '../home/todayPanel.tsx';
 import { openRepair } from '../lab/start.ts';
+import { tutorialText } from '../tutorial/text.ts';
 
 export interface NextRow {
   kind: PlanItem['kind'] | 'retest' | 'home';
@@ -74,13 +77,21 @@ function nextRepairRow(app: App, left: RepairedTask): NextRow {
   };
 }
 
-/** The tutorial that the latest result of the task offers. It must follow the row that Enter takes. */
+/** The tutorial that the latest result of the task offers, and the one to reread. They must follow the row that Enter takes. */
 export function listLessonRows(app: App, kind: 'lab' | 'test' | 'exam', id: string): NextRow[] {
   const item = app.session.progress.findLessonAfter(kind, id);
-  if (!item) return [];
+  const tutorial = app.session.progress.findTutorialToReread(kind, id);
+  const rows: NextRow[] = [];
 
-  const title = app.translate('result.lesson', { title: formatItemTitle(app, item) });
-  return [{ kind: item.kind, title, minutes: item.minutes, action: 'start', run: () => continueDay(app, item) }];
+  if (item) {
+    const title = app.translate('result.lesson', { title: formatItemTitle(app, item) });
+    rows.push({ kind: item.kind, title, minutes: item.minutes, action: 'start', run: () => continueDay(app, item) });
+  }
+  if (tutorial) {
+    const title = app.translate('result.reread', { title: tutorialText(app.deps.translations, tutorial, 'title') });
+    rows.push({ kind: 'page', title, action: 'pages.open', run: () => openTutorialPage(app, tutorial) });
+  }
+  return rows;
 }
 
 /** What follows the open lab. */

@@ -157,7 +157,8 @@ export function renderStep(shown: ShownStep, style: TextStyle): TaskLines {
     const diagram = commandsOf(shown.step.diagram).map((line) =>
       theme.accent(fitToWidth(`  ${line}`, width).trimEnd()),
     );
-    const body = [...renderProse(stepText(translations, shown, 'explanation'), style), ...diagram];
+    const advice = shown.step.scrollUp ? ` ${translations.format('tutorial.scrollUp')}` : '';
+    const body = [...renderProse(stepText(translations, shown, 'explanation') + advice, style), ...diagram];
     const heading = `${renderMark('passed', theme)} ${theme.strong(theme.success(title))}`;
     return { lead: [heading, ...renderPrediction(shown, style)], context: [], body };
   }
