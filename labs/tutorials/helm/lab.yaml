@@ -8,6 +8,8 @@ kubernetes: current
 skills: [helm]
 drills: [dr-helm-repo-add, dr-helm-install, dr-helm-rollback, dr-helm-uninstall, dr-helm-template]
 lab: gen-packaging/install
+test: [gen-packaging/install]
+testChoices: [new-namespace, replicaCount, service.type, service.port, podLabels.team, resources.limits.memory]
 cleanup:
   - kubectl delete namespace post fair --ignore-not-found --wait=false
 steps:
@@ -45,9 +47,10 @@ steps:
       for this installation.
     solution: helm template card lab/postcard --set replicaCount=2
     output: ['^kind: Deployment', 'replicas: 2']
+    scrollUp: true
     explanation: >-
       These are ordinary manifests, and the Deployment has `replicas: 2`. Nothing was installed. To save them, redirect
-      the output with `>`. Scroll up to see the whole output.
+      the output with `>`.
     diagram: |
       templates ──┐
                   ├──> manifests ──> API server

@@ -9,6 +9,8 @@ profile: bare
 skills: [host-preparation, kubeadm, extension-interfaces]
 drills: [dr-join-command, dr-token-delete, dr-apt-hold, dr-kubelet-config]
 lab: gen-cluster/join-worker
+test: [gen-cluster/prepare-host]
+testChoices: [containerd, kernel, br_netfilter, nf_conntrack, swap]
 prepare:
   - >-
     ssh n1 'curl -fsSL https://pkgs.k8s.io/core:/stable:/v__K8S_MINOR__/deb/Release.key | gpg --dearmor -o
@@ -235,10 +237,11 @@ steps:
               "kube-controller-manager" in host.processes &&
               host.processes["kube-controller-manager"].flags["cluster-cidr"] == "10.244.0.0/16"
             expect: range
+    scrollUp: true
     explanation: >-
       The output names each phase. kubeadm checked the host (`preflight`), created the certificates and kubeconfig
       files, wrote the static Pod manifests, and installed CoreDNS and kube-proxy. `sudo kubeadm reset` undoes `init` or
-      `join` on a host, including a failed attempt. Scroll up to see the whole output.
+      `join` on a host, including a failed attempt.
   - id: kubeconfig
     title: Configure kubectl
     text: >-

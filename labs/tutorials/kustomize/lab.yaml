@@ -8,6 +8,8 @@ kubernetes: current
 skills: [kustomize]
 drills: [dr-dryrun-yaml, dr-edit-selector]
 lab: gen-packaging/create-overlay
+test: [gen-packaging/create-overlay]
+testChoices: [image, prefix, replicas, label, config]
 cleanup:
   - kubectl delete namespace wiki-dev wiki-prod --ignore-not-found --wait=false
 reset:
@@ -50,10 +52,11 @@ steps:
       - Print the file `kustomization.yaml` in that directory with `cat`.
     solution: cat tutorial/wiki/dev/kustomization.yaml
     output: ['^namePrefix: dev-']
+    scrollUp: true
     explanation: >-
       The path in `resources` is relative to this file. `namespace`, `namePrefix`, and `labels` apply to all objects,
       and `includeTemplates` also labels the Pods. `replicas` selects a workload by its name in the base. `images`
-      selects by the name of the image, not of the container. Scroll up to see the whole output.
+      selects by the name of the image, not of the container.
     diagram: |2
              ┌──> dev ───> dev-wiki in wiki-dev
       base ──┤

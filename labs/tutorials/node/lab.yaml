@@ -8,6 +8,8 @@ kubernetes: current
 skills: [kubelet, crictl, static-pods, node-health]
 drills: [dr-crictl-id, dr-journal-lines, dr-ps-flag, dr-log-path, dr-unit-start, dr-static-pod-create]
 lab: gen-cluster/static-pod
+test: [gen-cluster/static-pod]
+testChoices: [create, other-directory, request, port, variable]
 cleanup:
   - ssh node01 rm -f /etc/kubernetes/manifests/beacon.yaml /tmp/beacon.yaml
 reset:
@@ -113,8 +115,8 @@ steps:
         conditions:
           - {that: 'object.status.phase == "Running"', expect: running}
     explanation: >-
-      The kubelet found the file and started the container. Live shows that the scheduler was not
-      involved. To change or delete a static Pod, you edit or remove (`rm`) its file.
+      The kubelet found the file and started the container. The scheduler was not involved. To change or delete a static
+      Pod, you edit or remove (`rm`) its file.
   - id: container
     title: Find its container
     text: Find the container `beacon` without kubectl.

@@ -9,6 +9,7 @@ profile: standard
 skills: [apiserver, static-pods]
 drills: [dr-crictl-ended, dr-log-path, dr-ss-port, dr-crictl-logs, dr-static-pod-fix, dr-unit-reload]
 lab: incident/apiserver-etcd-port
+test: [incident/apiserver-flag, incident/apiserver-yaml]
 prepare:
   - >-
     ssh controlplane 'sed -i s/--authorization-mode=/--authorization-modes=/
@@ -49,11 +50,12 @@ steps:
     host: controlplane
     solution: sudo crictl ps -a --state exited
     output: ['Exited +kube-apiserver']
+    scrollUp: true
     explanation: >-
       The container `kube-apiserver` starts and exits, and ATTEMPT counts its restarts. The kubelet has therefore
       accepted the manifest, and the program itself fails. The ID changes with every restart. The scheduler and the
       controller manager exited too, but only because they lost the API server. The `install-cni` containers are init
-      containers, which exit normally. Scroll up to see the whole output.
+      containers, which exit normally.
   - id: logs
     title: Read its log
     text: Find out why the container `kube-apiserver` exited.

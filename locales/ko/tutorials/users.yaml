@@ -13,10 +13,11 @@ steps:
   contexts:
     title: 컨텍스트 나열하기
     text: >-
-      `kubectl config` 명령은 이 파일을 읽고 수정할 뿐이므로 클러스터가 없어도 동작합니다. 컨텍스트를 나열하세요.
+      `kubectl config` 명령은 파일을 읽고 수정할 뿐이므로 클러스터가 없어도 동작합니다. 어느 kubectl 명령에서든
+      `--kubeconfig`로 파일을 선택합니다. 컨텍스트를 나열하세요.
     explanation: >-
-      `*`는 현재 컨텍스트입니다. `-o name`은 이름만, `kubectl config current-context`는 현재 컨텍스트만 출력합니다. 다른
-      파일을 사용하려면 kubectl 명령에 `--kubeconfig 파일`을 추가합니다.
+      `*`는 현재 컨텍스트입니다. `-o name`은 이름만, `kubectl config current-context`는 현재 컨텍스트만 출력합니다. 이
+      파일은 기본값이므로 다음 단계부터는 플래그를 생략합니다. 다른 파일이라면 명령마다 플래그를 붙이세요.
   extract:
     title: 인증서 추출하기
     text: >-
@@ -127,7 +128,6 @@ steps:
     explanation: >-
       인증서는 1년, CA는 10년 동안 유효합니다. `apiserver` 인증서가 만료되면 어떤 클라이언트도 연결할 수 없습니다.
       `kubeadm certs renew 이름`은 인증서 하나를, `kubeadm certs renew all`은 전부를 갱신합니다.
-      출력 전체는 위로 스크롤해 보세요.
   renew:
     title: 인증서 갱신하기
     text: controlplane 노드에서 `apiserver` 인증서를 갱신하세요.

@@ -78,16 +78,17 @@ const predictionField: JsonSchema = {
 const tutorialStepFields = {
   id: { type: 'string', pattern: '^[a-z]+$', description: 'Unique within the tutorial; never changes' },
   explanation: text('Shown when the step is complete'),
+  scrollUp: { type: 'boolean', description: 'The explanation refers to output that has left a small terminal' },
   diagram: text('A small text diagram, which is shown below the explanation'),
   live: {
     type: 'string',
-    enum: ['components', 'connection', 'scores', 'logs'],
+    enum: ['architecture', 'components', 'connection', 'scores', 'logs'],
     description: 'The Live picture that is shown above the terminal',
   },
   prediction: predictionField,
   challenge: {
     type: 'boolean',
-    description: 'A task without written hints: the solution is shown only if the user gives up',
+    description: 'A task whose solution is shown only if the user gives up. By default, its hint names the commands.',
   },
   host: text('The host on which the user types, or `any`; defaults to the base host'),
   given: list('Files in files/ that are copied to the home directory before the step'),
@@ -112,6 +113,8 @@ export function tutorialFields(checks: JsonSchema): Record<string, JsonSchema> {
     terms: list('The terms that the tutorial introduces, each of which has a section in the glossary'),
     drills: list('The IDs of the drills that practice the commands'),
     lab: text('The ID of the easiest lab on the topic, or FAMILY/GOAL or incident/FAULT for a task of level 1'),
+    test: list('The subjects of its test: FAMILY/GOAL for a task of level 2, or incident/FAULT for one of level 1'),
+    testChoices: list('The choices that the shape of a generated test may have'),
     cleanup: list('Commands that delete the objects of the tutorial when it is finished'),
     reset: list('Commands that run before `cleanup` when a step is restored, to undo what only a step would undo'),
     movedSteps: map('For each step that has left the tutorial, the step at which to resume', 'The ID of a step'),

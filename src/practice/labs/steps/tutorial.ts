@@ -21,8 +21,9 @@ export interface TutorialStep extends LabStep {
   id: string;
   title: string;
   explanation: string;
+  scrollUp?: boolean;
   diagram?: string;
-  live?: 'components' | 'connection' | 'scores' | 'logs';
+  live?: 'architecture' | 'components' | 'connection' | 'scores' | 'logs';
   prediction?: Prediction;
   challenge?: boolean;
   host?: string;
@@ -46,6 +47,8 @@ export interface Tutorial extends Lab {
   terms?: readonly string[];
   drills: readonly string[];
   lab: string;
+  test: readonly string[];
+  testChoices?: readonly string[];
   /** Set if lab.yaml names a `profile`. The tutorial then runs on a temporary cluster instead of the sandbox. */
   hasOwnCluster?: true;
   movedSteps?: Readonly<Record<string, string>>;

@@ -1,6 +1,7 @@
 // Chooses tests: which skill needs one, and which generated task or incident tests it.
 import { fnv32, seededInt } from '#lib/sim/index.ts';
 import { formatGeneratedId, parseGeneratedId } from '../../families/id.ts';
+import { isLikelyFirstFault } from '../../labs/incidents/draw.ts';
 import { maxIncidentSeed } from '../../labs/incidents/id.ts';
 import {
   type ExamDomain,
@@ -18,7 +19,7 @@ import { explain, nameSkill, type PlanExplanation } from './reasons.ts';
 import { buildTask, generatedTasksOf, type TaskOutline } from './sources.ts';
 import { hasSubject, sharesSubject, toFaultSubject } from './subjects.ts';
 
-interface TestSearch {
+export interface TestSearch {
   skill?: string;
   family?: string;
   /** Draws the same task for every user. */
@@ -32,8 +33,6 @@ interface TestSearch {
   syllabus?: Syllabus | undefined;
   /** The syllabus also allows incidents, and applies only to the first test of a skill. */
   isAfterCourse?: boolean;
-  /** The syllabus also allows incidents during the course. */
-  allowsIncidents?: boolean;
 }
 
 /** The number of seeds that a search tries for a test and for a new incident, and of tasks that it builds. */
@@ -42,9 +41,16 @@ const searchLength = { test: 400, incident: 96, built: 8 };
 const compareRanks = (a: readonly number[], b: readonly number[]): number =>
   a.map((value, i) => value - (b[i] ?? 0)).find(Boolean) ?? 0;
 
-/** The first item with the lowest ranks, of which the first that differs decides. */
+/** Sorts by the ranks, of which the first that differs decides. */
+export const sortByRanks = <Item>(items: readonly Item[], rank: (item: Item) => readonly number[]): Item[] =>
+  items
+    .map((item) => ({ item, ranks: rank(item) }))
+    .sort((a, b) => compareRanks(a.ranks, b.ranks))
+    .map(({ item }) => item);
+
+/** The first item with the lowest ranks. */
 export const findBest = <Item>(items: readonly Item[], rank: (item: Item) => readonly number[]): Item | undefined =>
-  items.map((item) => ({ item, ranks: rank(item) })).sort((a, b) => compareRanks(a.ranks, b.ranks))[0]?.item;
+  sortByRanks(items, rank)[0];
 
 /** The seeds follow the week, so that today's list stays the same and a shape returns with other names. */
 export const findWeeklySeed = ({ today }: StudyModel): number => fnv32(`test/${Math.floor(today / 7)}`) % 1_000_000;
@@ -63,6 +69,22 @@ export function* listTasksOfGoal(
     const task = model.findOutline(formatGeneratedId({ family, level, seed }));
     if (task && hasSubject(task, subject) && !model.history.hasMet(task.id)) yield task;
   }
+}
+
+/** The easy incidents with this fault that the user has not met. Their IDs have no layer, which would reveal where to look. */
+export function* listIncidentsOfFault(model: StudyModel, fault: string, first: number): Generator<TaskOutline> {
+  const catalog = model.sources.incidents();
+  for (let seed = first; seed < first + retestSeeds; seed++) {
+    if (!isLikelyFirstFault(catalog, { level: 1, seed }, fault)) continue;
+    const task = model.findOutline(formatIncidentId({ level: 1, seed }));
+    if (task?.faults?.[0] === fault && !model.history.hasMet(task.id)) yield task;
+  }
+}
+
+/** Whether the task needs only the syllabus. It builds the task, which takes milliseconds. */
+export function isTaught({ sources }: StudyModel, { id }: TaskOutline, syllabus: Syllabus): boolean {
+  const lab = buildTask(sources, id);
+  return !lab || syllabus.findLabGaps(lab).length === 0;
 }
 
 /**
@@ -101,7 +123,7 @@ function* listCandidates(model: StudyModel, search: TestSearch): Generator<TaskO
     ({ id, skills }) => id === family || skills.some((own) => own === skill),
   );
   const hasIncidents =
-    (!syllabus || search.isAfterCourse || search.allowsIncidents) &&
+    (!syllabus || search.isAfterCourse) &&
     model.skills.get(skill ?? '')?.domain === 'troubleshooting' &&
     model.sources.incidents().faults.some(({ skills }) => skills.some((own) => own === skill));
 
@@ -129,7 +151,7 @@ function* listTaughtCandidates(model: StudyModel, search: TestSearch, syllabus: 
   const isTested = (id: string): boolean => model.skills.get(id)?.tasks.some(({ kind }) => kind === 'test') === true;
   const shapes = new Set<string | undefined>();
   for (const task of listCandidates(model, search)) {
-    const { id, skills = [], faults, shape = faults?.join() } = task;
+    const { skills = [], faults, shape = faults?.join() } = task;
     if (search.isAfterCourse && skills.every(isTested)) {
       yield task;
       continue;
@@ -139,8 +161,7 @@ function* listTaughtCandidates(model: StudyModel, search: TestSearch, syllabus: 
     // A lab of the last days would teach exactly its own test.
     if (search.isAfterCourse && model.history.isRecent(task, model.dayStart)) continue;
 
-    const lab = buildTask(model.sources, id);
-    if (!lab || syllabus.findLabGaps(lab).length === 0) yield task;
+    if (isTaught(model, task, syllabus)) yield task;
     if (shapes.add(shape).size === searchLength.built) return;
   }
 }
