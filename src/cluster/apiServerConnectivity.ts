@@ -1,5 +1,6 @@
 // Connects a client to the API server. Every simulated client goes through `findApiConnectionError`, which checks the
 // address, TLS, authentication and authorization in that order.
+
 import { ApiError, forbidden } from '#kubernetes/apimachinery/status.ts';
 import { authenticate } from '#kubernetes/apiserver/authentication.ts';
 import { formatForbiddenMessage } from '#kubernetes/apiserver/authorization/index.ts';
@@ -7,7 +8,7 @@ import type { ApiServer } from '#kubernetes/apiserver/index.ts';
 import type { AuthenticatedUser } from '#kubernetes/apiserver/users.ts';
 import type { Credential } from '#kubernetes/client/index.ts';
 import { tryOr } from '#lib/errors.ts';
-import { parseIpAddress } from '#lib/formats/ip.ts';
+import { isLoopbackAddress, parseIpAddress } from '#lib/formats/ip.ts';
 import { memoizeByText } from '#lib/memoize.ts';
 import { findServerCertificateError } from '#lib/pki/certificateVerification.ts';
 import { signJwt, verifyJwt } from '#lib/pki/jwt.ts';
@@ -77,7 +78,7 @@ function resolveServer(server: string, from: HostState, hosts: readonly HostStat
     address: `${ip}:${port}`,
     ip,
     port,
-    host: hosts.find((each) => ip === each.facts.address || (ip.startsWith('127.') && each === from)),
+    host: hosts.find((each) => ip === each.facts.address || (isLoopbackAddress(ip) && each === from)),
   };
 }
 

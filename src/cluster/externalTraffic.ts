@@ -11,7 +11,7 @@ import { allMachines } from './state.ts';
  */
 export function fromOutside(cluster: Cluster, server: string, transport: Transport): Transport {
   const { state } = cluster;
-  if (!isCapturing(allMachines(state)) && !state.overheard) return transport;
+  if (!isCapturing(allMachines(state)) && !state.trafficLog) return transport;
   return withTrafficCapture(
     cluster.network.wires(),
     { at: cluster.now, client: state.base.facts.address },

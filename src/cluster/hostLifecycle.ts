@@ -90,13 +90,15 @@ export const runningBalancers = (hosts: readonly HostState[]): string[] =>
  */
 const podsWithUnseenExits = ({ pods }: HostState): string[] =>
   Object.values(pods).flatMap(({ namespace, name, sandbox, containers }) =>
-    !sandbox || Object.values(containers).some(({ run }) => run?.exit && !run.kept) ? [`${namespace}/${name}`] : [],
+    !sandbox || Object.values(containers).some(({ run }) => run?.exit && !run.areWritesCopied)
+      ? [`${namespace}/${name}`]
+      : [],
   );
 
 /** Returns the keys of Pods that wait for a back-off of a kubelet that has since been restarted. */
 const podsWithStaleBackoffs = ({ pods, units }: HostState): string[] =>
-  Object.values(pods).flatMap(({ namespace, name, taken, containers }) =>
-    taken !== units.kubelet?.since &&
+  Object.values(pods).flatMap(({ namespace, name, kubeletStart, containers }) =>
+    kubeletStart !== units.kubelet?.since &&
     Object.values(containers).some(({ waiting }) => waiting.reason === 'CrashLoopBackOff')
       ? [`${namespace}/${name}`]
       : [],

@@ -108,7 +108,7 @@ export function listComponentInstances(
           else run.refusal = message;
         },
         log(text) {
-          run.asked = [...(run.asked ?? []), { at: now, text, stream: 'stderr' }];
+          run.pendingLogLines = [...(run.pendingLogLines ?? []), { at: now, text, stream: 'stderr' }];
         },
       },
     ];

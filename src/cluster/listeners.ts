@@ -139,7 +139,7 @@ export class ClusterListeners {
    * Runs containers that make network calls up to now. Call it before routing changes and before a server's log is
    * read.
    */
-  gather(): void {
+  catchUp(): void {
     const { now } = this.state.sim;
     if (this.clientsSimulatedAt === now) return;
     this.clientsSimulatedAt = now;
@@ -169,14 +169,14 @@ export class ClusterListeners {
     const { now } = this.state.sim;
     if (this.flushedAt[hostName] === now) return;
     this.flushedAt[hostName] = now;
-    this.gather();
+    this.catchUp();
     catchUpHostPods(host, this.contextOf(host));
   }
 
   /** Call before a write to etcd. */
   beforeWrite(key: string): void {
     const { now } = this.state.sim;
-    if (routingKeyPattern.test(key)) this.gather();
+    if (routingKeyPattern.test(key)) this.catchUp();
     // A Pod may gain or lose its address. Pods are written too often to catch up every proxy server as well.
     else if (key.startsWith('/registry/pods/') && this.scriptsSimulatedAt !== now) {
       this.scriptsSimulatedAt = now;

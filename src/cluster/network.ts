@@ -48,8 +48,8 @@ export interface ClusterNetworkSources {
 export function retainProxyRules(hosts: readonly HostState[], network: () => ClusterNetwork, now: Instant): void {
   for (const host of hosts) {
     const isSyncing = findCommandLine(host, 'kube-proxy') && !findRunOfProgram(host, 'kube-proxy')?.api?.error;
-    if (host.runtime === 'hollow' || isSyncing) delete host.portals;
-    else host.portals ??= network().serviceRules(nodeNameOf(host), now);
+    if (host.runtime === 'hollow' || isSyncing) delete host.staleServiceRules;
+    else host.staleServiceRules ??= network().serviceRules(nodeNameOf(host), now);
   }
 }
 
@@ -93,7 +93,8 @@ export function networkIn({ server, state, listening, version }: ClusterNetworkS
         state.hosts.find((each) => ['flannel.1', 'cni0'].some((link) => interfaceAddressOf(each, link) === ip));
       return host && nodeNameOf(host);
     },
-    staleRulesOn: (node) => findHostOfNode(state.hosts, node)?.portals as readonly ServiceProxyRule[] | undefined,
+    staleRulesOn: (node) =>
+      findHostOfNode(state.hosts, node)?.staleServiceRules as readonly ServiceProxyRule[] | undefined,
     enforces: (node) =>
       state.hosts.some(
         (host) => nodeNameOf(host) === node && policyAgents.some((program) => findCommandLine(host, program)),
@@ -103,7 +104,7 @@ export function networkIn({ server, state, listening, version }: ClusterNetworkS
     observedSourceIp: (flow) => observedClientIp(allMachines(state), { ...flow, outcome: 'open', exchanges: [] }),
     wires() {
       const machines = allMachines(state);
-      if (!isCapturing(machines) && !canDropPackets(machines) && !state.overheard) return undefined;
+      if (!isCapturing(machines) && !canDropPackets(machines) && !state.trafficLog) return undefined;
       const all = (flow: NetworkFlow): void => {
         captureExchange(machines, flow);
         recordTraffic(state, flow);

@@ -104,7 +104,7 @@ export interface ClusterState {
   /** Object history, present if a lab checks it. */
   recording?: HistoryRecording;
   /** Recent network traffic, present while there is an observer. */
-  overheard?: TrafficLog;
+  trafficLog?: TrafficLog;
   /** The path of the last request that a command made from a host or in a container. The simulation does not read it. */
   lastRequest?: RequestTrace;
   /** The etcd members that own `etcd`, and the other databases on disk. */

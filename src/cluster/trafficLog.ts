@@ -5,14 +5,14 @@ import type { FlowExchange, NetworkFlow } from '#lib/wire/flow.ts';
 export interface TrafficLog {
   /** When an observer last read the log. */
   seenAt: Instant;
-  talks: NetworkFlow[];
+  flows: NetworkFlow[];
   /** Connections are not trimmed, and more of them are kept. Only for a cluster that is never saved. */
   isComplete?: true;
 }
 
 interface State {
   sim: { now: Instant };
-  overheard?: TrafficLog;
+  trafficLog?: TrafficLog;
 }
 
 const maxConnections = 100;
@@ -39,22 +39,22 @@ const trimConnection = (flow: NetworkFlow): NetworkFlow => ({
 /** Called by an observer: starts recording traffic or keeps the recording alive. */
 export function observeTraffic(state: State, options: Pick<TrafficLog, 'isComplete'> = {}): void {
   const { now } = state.sim;
-  if (!state.overheard) state.overheard = { seenAt: now, talks: [], ...options };
-  else if (now - state.overheard.seenAt > observerTimeoutMs / 2) state.overheard.seenAt = now;
+  if (!state.trafficLog) state.trafficLog = { seenAt: now, flows: [], ...options };
+  else if (now - state.trafficLog.seenAt > observerTimeoutMs / 2) state.trafficLog.seenAt = now;
 }
 
 export function recordTraffic(state: State, flow: NetworkFlow): void {
-  const { overheard } = state;
-  if (!overheard) return;
-  if (flow.at - overheard.seenAt > observerTimeoutMs) {
-    delete state.overheard;
+  const { trafficLog } = state;
+  if (!trafficLog) return;
+  if (flow.at - trafficLog.seenAt > observerTimeoutMs) {
+    delete state.trafficLog;
     return;
   }
 
-  const { talks, isComplete } = overheard;
+  const { flows, isComplete } = trafficLog;
   // The previous connection's exchanges are complete by now, so it can be trimmed.
-  const last = talks.pop();
-  if (last) talks.push(isComplete ? last : trimConnection(last));
-  talks.push(flow);
-  if (talks.length > (isComplete ? maxCompleteConnections : maxConnections)) talks.shift();
+  const last = flows.pop();
+  if (last) flows.push(isComplete ? last : trimConnection(last));
+  flows.push(flow);
+  if (flows.length > (isComplete ? maxCompleteConnections : maxConnections)) flows.shift();
 }

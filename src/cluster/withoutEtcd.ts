@@ -41,8 +41,8 @@ function serverOn(host: HostState): ApiServerContainer | undefined {
 const logSources = { I: 'secure_serving.go:214', W: 'logging.go:55', E: 'run.go:72' };
 
 function appendLog(run: ContainerRun, severity: keyof typeof logSources, at: Instant, text: string): void {
-  run.asked = [
-    ...(run.asked ?? []),
+  run.pendingLogLines = [
+    ...(run.pendingLogLines ?? []),
     {
       at,
       stream: 'stderr',

@@ -63,12 +63,12 @@ export class ClusterPoller {
     if (this.listens && this.pollCount++ % pollsPerSecond === 0) this.listen();
 
     const { cluster, seen } = this;
-    const { etcd, programs, overheard, lastRequest } = cluster.state;
+    const { etcd, programs, trafficLog, lastRequest } = cluster.state;
     const now = {
       cluster,
       revision: etcd.revision,
       programs,
-      lastFlow: overheard?.talks.at(-1),
+      lastFlow: trafficLog?.flows.at(-1),
       lastRequest,
       observations: readObservations(cluster.state),
     };

@@ -2,7 +2,7 @@
 // x/net/http/httpproxy).
 
 import { BlockList, isIP } from 'node:net';
-import { isIPv4Loopback } from '#lib/formats/ip.ts';
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 import { SessionError } from '#practice/session/index.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -38,7 +38,7 @@ function isExcludedBy(entry: string, server: URL): boolean {
 
 function proxyFromEnvironment(server: URL, env: Environment): string | undefined {
   const proxy = server.protocol === 'https:' ? env.HTTPS_PROXY || env.https_proxy : env.HTTP_PROXY || env.http_proxy;
-  if (!proxy || ['localhost', '::1'].includes(hostOf(server)) || isIPv4Loopback(hostOf(server))) return undefined;
+  if (!proxy || hostOf(server) === 'localhost' || isLoopbackAddress(hostOf(server))) return undefined;
   const exclusions = (env.NO_PROXY || env.no_proxy || '').split(',').map((entry) => entry.trim().toLowerCase());
   if (exclusions.some((entry) => entry !== '' && isExcludedBy(entry, server))) return undefined;
   return proxy.includes('://') ? proxy.replace(/^socks5h:/, 'socks5:') : `http://${proxy}`;

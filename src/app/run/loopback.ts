@@ -2,9 +2,9 @@
 
 import { spawnSync } from 'node:child_process';
 import { fromBytes } from '#lib/formats/bytes.ts';
-import { isIPv4Loopback } from '#lib/formats/ip.ts';
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 
-const isLoopback = (host: string): boolean => host === 'localhost' || host === '[::1]' || isIPv4Loopback(host);
+const isLoopback = (host: string): boolean => host === 'localhost' || isLoopbackAddress(host);
 
 /**
  * Callers are synchronous but Node's HTTP client is not, so a child process sends the request and prints the status

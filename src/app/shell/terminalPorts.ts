@@ -2,7 +2,7 @@
 // request, served concurrently with other commands, and closed when the program exits.
 
 import type { LocalPortService } from '#kubernetes/client/localPortServices.ts';
-import { isIPv4Loopback } from '#lib/formats/ip.ts';
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 import type { ListenResult, ListenWait, ServeWait } from '#lib/sim/index.ts';
 import { listenInSimulation } from '#practice/terminal/scripts/unattended.ts';
 import type { SharedLease } from '../cluster/sharedLease.ts';
@@ -20,7 +20,7 @@ interface Served {
  */
 function toLoopback({ network, address }: ListenWait): string {
   if (network === 'tcp6') return '::1';
-  return isIPv4Loopback(address) ? address : '127.0.0.1';
+  return isLoopbackAddress(address) ? address : '127.0.0.1';
 }
 
 export class TerminalPorts {

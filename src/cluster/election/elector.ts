@@ -146,9 +146,9 @@ function recordElectionStatus(
   reason: Partial<ApiClientStatus> = {},
 ): void {
   const { run, pod } = running ?? {};
-  const last = run?.standings?.at(-1);
+  const last = run?.apiStatuses?.at(-1);
   if (!run || !pod || (last?.is === is && last.error === reason.error)) return;
-  run.standings = [...(run.standings ?? []), { at: context.now, is, ...reason }];
+  run.apiStatuses = [...(run.apiStatuses ?? []), { at: context.now, is, ...reason }];
   // Readiness depends on the election status.
   resumeStaticPodProbes(host, pod, context.now);
   deps.enqueue(`kubelet/${host.name}`, `${pod.namespace}/${pod.name}`);
@@ -179,7 +179,7 @@ function clientOf(candidateContext: CandidateContext): Client {
   const { deps, host, program, candidate, running, context } = candidateContext;
   const isEstablished = candidate.leads !== undefined && candidate.refusedSince === undefined;
   const connectionError = findTransportFailure(deps, host, candidate, isEstablished);
-  const isNew = program === 'kube-scheduler' && !running?.run?.standings?.some(({ is }) => is === 'synced');
+  const isNew = program === 'kube-scheduler' && !running?.run?.apiStatuses?.some(({ is }) => is === 'synced');
   const logMessage = isNew ? 'Failed to watch' : 'Error retrieving lease lock';
   if (connectionError) throw new LeaseRequestError(logMessage, new Error(connectionError));
 

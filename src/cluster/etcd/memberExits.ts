@@ -23,7 +23,10 @@ export function terminateEtcdMember(
 ): void {
   if (!run) return;
   const lines = output.map((line) => (typeof line === 'string' ? line : formatLogEntry(line, now)));
-  run.asked = [...(run.asked ?? []), ...lines.map((text) => ({ at: now, stream: 'stderr' as const, text }))];
+  run.pendingLogLines = [
+    ...(run.pendingLogLines ?? []),
+    ...lines.map((text) => ({ at: now, stream: 'stderr' as const, text })),
+  ];
   run.exit = { at: now, code, reason: code === 0 ? 'Completed' : 'Error' };
   if (pod) enqueue(`kubelet/${host.name}`, `${pod.namespace}/${pod.name}`);
 }

@@ -246,7 +246,7 @@ class Members {
   }
 
   /** Checks for a quorum and elects a leader. Returns true if the live database was replaced by a different one. */
-  gather(running: readonly RunningEtcd[]): boolean {
+  updateMembers(running: readonly RunningEtcd[]): boolean {
     const { state, data, now, open } = this;
     // If there are several etcd clusters, the one on an API server's host becomes the live one.
     const first =
@@ -326,7 +326,7 @@ export function reconcileEtcdQuorum(state: ClusterState, enqueue: EnqueueReconci
   const members = new Members(state, enqueue);
   const running = runningIn(state.hosts);
   members.endRemoved(running);
-  const isReplaced = members.gather(running);
+  const isReplaced = members.updateMembers(running);
   for (const host of state.hosts) {
     const member = state.data?.members?.[host.name];
     if (member && (state.data?.leader === undefined || member.since === undefined)) host.leaderless = true;

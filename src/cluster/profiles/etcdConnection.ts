@@ -2,7 +2,7 @@
 
 import type { ProgramCommandLine } from '#kubernetes/client/index.ts';
 import { tryOr } from '#lib/errors.ts';
-import { parseIpAddress } from '#lib/formats/ip.ts';
+import { isLoopbackAddress, parseIpAddress } from '#lib/formats/ip.ts';
 import { findExpiryError, hostnameMismatch, isTrustedBy } from '#lib/pki/certificateVerification.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import { findCommandLine, findProgramByArgv, type HostState, parseHostsFile, readFile } from '#linux/host/index.ts';
@@ -95,7 +95,7 @@ const networkAddressOf = ({ host, arguments: argv }: RunningProgram): string =>
 function findListener(endpoint: Endpoint, server: RunningProgram, etcd: RunningProgram): Endpoint | undefined {
   const { ip, port } = endpoint;
   if (ip === undefined || !hasKnownScheme(endpoint)) return undefined;
-  const isLoopback = ip.startsWith('127.') || ip === '[::1]';
+  const isLoopback = isLoopbackAddress(ip);
   const address = networkAddressOf(etcd);
   if (isLoopback && (etcd.host !== server.host || address !== networkAddressOf(server))) return undefined;
   return getProgramCommandLine<'etcd'>(etcd)

@@ -19,7 +19,13 @@ import { lookUpImage } from '#node/containers/index.ts';
 import { kubelet } from '#node/kubelet/index.ts';
 import { baselineRelease, type Release } from '#releases/index.ts';
 import { buildProfileInitConfiguration } from './configuration.ts';
-import { buildKernelConfigFiles, buildNodeFiles, buildUnpreparedHostFiles, kubernetesAptFiles } from './hostFiles.ts';
+import {
+  buildKernelConfigFiles,
+  buildNodeFiles,
+  buildUnpreparedHostFiles,
+  formatRuntimeConfig,
+  kubernetesAptFiles,
+} from './hostFiles.ts';
 import { renderBalancerConfig } from './loadBalancer.ts';
 import type { Pki } from './pki.ts';
 import { type ClusterProfile, type ProfileNode, releaseOfProfile } from './profile.ts';
@@ -132,6 +138,8 @@ function otherHost(profile: ClusterProfile, node: ProfileNode, pki: Pki, now: In
     packages: packages(releaseOfProfile(profile)),
     processes: hollow && node.controlPlane ? controlPlanePrograms() : {},
     runtime: hollow ? 'hollow' : 'containerd',
+    // A hollow runtime never starts, so it does not load its file.
+    ...(hollow && { runtimeConfig: formatRuntimeConfig(releaseOfProfile(profile)) }),
   };
 }
 
@@ -164,7 +172,7 @@ export function createHosts(profile: ClusterProfile, pki: Pki, now: Instant): Ho
   const nodes = profile.nodes.map((node) => {
     const host = otherHost(profile, node, pki, now);
     runBootSequence(host, host.bootedAt);
-    host.toldStart = host.bootedAt;
+    host.reportedStart = host.bootedAt;
     // Until the node joins, the kubelet finds no configuration, exits and is restarted.
     if (profile.joinedLater && !node.controlPlane) recordUnitExit(host, 'kubelet', now, { code: 1, logLines: [] });
     if (profile.controlPlane === 'static pods' && node.controlPlane) boot(host, 'boot', now);

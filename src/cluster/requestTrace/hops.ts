@@ -1,7 +1,9 @@
 // Lists the hops of one connection. It decides nothing: the network reports its decision, and the path is the one that
 // the packet filters and tcpdump use.
+
 import type { KubeObject } from '#kubernetes/apimachinery/object.ts';
 import type { ConnectionDecision, ServiceDecision } from '#kubernetes/network/decision.ts';
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
 import { findHostOfNode, findPacketPaths, type HostState, type InterfaceCrossing } from '#linux/host/index.ts';
 
@@ -86,10 +88,10 @@ function selectServiceEvent(
 
 function listServiceHop({ service, flow }: ConnectionDecision, host: string | undefined): Hop[] {
   if (!service) return [];
-  const { asked, server, outcome, protocol } = flow;
+  const { destination, server, outcome, protocol } = flow;
   const hop = { kind: 'service', name: service.name, host, event: selectServiceEvent(service, flow) } as const;
-  if (server) return [{ ...hop, params: { port: asked.port, to: `${server.ip}:${server.port}` } }];
-  const params = { port: asked.port, protocol, field: service.trafficPolicy };
+  if (server) return [{ ...hop, params: { port: destination.port, to: `${server.ip}:${server.port}` } }];
+  const params = { port: destination.port, protocol, field: service.trafficPolicy };
   return [{ ...hop, params, failure: outcome === 'refused' ? outcome : 'timeout' }];
 }
 
@@ -100,7 +102,7 @@ function listPolicyHop(
 ): Hop[] {
   const names = policies?.[direction] ?? [];
   if (names.length === 0) return [];
-  const { ip, port } = flow.server ?? flow.asked;
+  const { ip, port } = flow.server ?? flow.destination;
   const isDenied = flow.stoppedBy === direction;
   const params = { policies: names.join(', '), to: port > 0 ? `${ip}:${port}` : ip };
   const event = `${isDenied ? 'denied' : 'allowed'}${direction}`;
@@ -124,9 +126,9 @@ function listLinkHops({ host, crossings }: Leg, isOnlyLeg: boolean): Hop[] {
 }
 
 function describeServer(hosts: readonly HostState[], { flow, serverPod, clientPod, service }: ConnectionDecision): Hop {
-  const { ip, port } = flow.server ?? flow.asked;
+  const { ip, port } = flow.server ?? flow.destination;
   if (service && !flow.server) return { kind: 'pod', event: 'unreached' };
-  const peer = ip.startsWith('127.') ? describePeer(hosts, flow.client, clientPod) : describePeer(hosts, ip, serverPod);
+  const peer = isLoopbackAddress(ip) ? describePeer(hosts, flow.client, clientPod) : describePeer(hosts, ip, serverPod);
   const { outcome, protocol } = flow;
   if (outcome === 'open') return { ...peer, event: protocol === 'ICMP' ? 'echoed' : 'accepted', params: { port } };
   const event = outcome === 'unreachable' && peer.kind === 'host' ? 'timeout' : outcome;
@@ -165,14 +167,14 @@ export function listHops(hosts: readonly HostState[], decision: ConnectionDecisi
   const server = describeServer(hosts, decision);
   const paths = findPacketPaths(hosts, flow);
   const drop = findDrop(hosts, flow, paths);
-  const params = { ip: flow.asked.ip };
+  const params = { ip: flow.destination.ip };
   if (decision.isUnroutable && drop?.hop.failure !== 'refused')
     return [client, { kind: 'route', host: client.host, event: 'unroutable', params, failure: 'timeout' }, server];
 
   const legs = splitLegs(paths.whole.there);
   if (legs.length === 0) legs.push({ host: client.host, first: 0, crossings: [] });
 
-  const gateName = hosts.find(({ facts }) => facts.address === (flow.gate ?? flow.asked.ip))?.name;
+  const gateName = hosts.find(({ facts }) => facts.address === (flow.gate ?? flow.destination.ip))?.name;
   const gate = legs.find(({ host }) => host === gateName) ?? legs[0];
   const dropLeg = drop?.hop.kind === 'reply' ? undefined : legs.findLast(({ first }) => drop && first <= drop.count);
   const hops = [

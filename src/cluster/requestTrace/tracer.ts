@@ -2,7 +2,7 @@
 // makes for it. The hops are saved, so that they remain true after the cluster has changed.
 
 import type { ConnectionDecision, ConnectionTracer } from '#kubernetes/network/decision.ts';
-import { isIPv4Address } from '#lib/formats/ip.ts';
+import { isIPv4Address, isLoopbackAddress } from '#lib/formats/ip.ts';
 import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { AbortCause, Connection, WebRequest, WebResponse } from '#lib/wire/index.ts';
 import type { HostState } from '#linux/host/index.ts';
@@ -87,7 +87,7 @@ export class RequestTracer implements ConnectionTracer {
   }
 
   trace(decision: ConnectionDecision, connection: Connection): Connection {
-    const { client, asked, server = asked, protocol, at, echo } = decision.flow;
+    const { client, destination, server = destination, protocol, at, echo } = decision.flow;
     const outer = this.isServing(client) ? this.serving.at(-1) : undefined;
     if (outer && protocol !== 'TCP') return connection;
 
@@ -97,10 +97,10 @@ export class RequestTracer implements ConnectionTracer {
     if (isRepeat) return connection;
 
     let hops = listHops(this.listHosts(), decision);
-    if (protocol === 'UDP' && asked.port === 53) return this.traceLookup(decision, hops, connection);
+    if (protocol === 'UDP' && destination.port === 53) return this.traceLookup(decision, hops, connection);
 
     const lookup = this.findLookup(client, at);
-    if (lookup?.addresses.includes(asked.ip)) hops = hops.toSpliced(1, 0, lookup.hop);
+    if (lookup?.addresses.includes(destination.ip)) hops = hops.toSpliced(1, 0, lookup.hop);
     if (!outer) this.lookup = undefined;
 
     const save = (all: readonly Hop[]): void => {
@@ -161,7 +161,7 @@ export class RequestTracer implements ConnectionTracer {
     const handle = connection.listener.converse.bind(connection.listener);
     const noName = service
       ? 'noName'
-      : client.kind === 'host' && flow.asked.ip.startsWith('127.')
+      : client.kind === 'host' && isLoopbackAddress(flow.destination.ip)
         ? 'noNameOnHost'
         : 'noNameAt';
     let shortest: string | undefined;
@@ -185,7 +185,7 @@ export class RequestTracer implements ConnectionTracer {
         fail({
           ...dns,
           event,
-          params: { name: shortest, status: status ?? '', server: flow.asked.ip },
+          params: { name: shortest, status: status ?? '', server: flow.destination.ip },
           failure: 'error',
         });
         return response;

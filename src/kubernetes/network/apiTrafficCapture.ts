@@ -37,7 +37,7 @@ export function withTrafficCapture(
     poll: (cursor) => transport.poll(cursor),
     request(request) {
       if (exchanges.length === 0)
-        wires.record({ ...flow, protocol: 'TCP', asked: { ip, port: Number(port) }, outcome: 'open', exchanges });
+        wires.record({ ...flow, protocol: 'TCP', destination: { ip, port: Number(port) }, outcome: 'open', exchanges });
       const response = transport.request(request);
       exchanges.push(toExchange(request, response, flow.client));
       return response;

@@ -1,5 +1,5 @@
 // Simulates connectivity from one client's point of view: names, Services, node ports and NetworkPolicies.
-import { isIPv4Address } from '#lib/formats/ip.ts';
+import { isIPv4Address, isLoopbackAddress } from '#lib/formats/ip.ts';
 import type { Json } from '#lib/json.ts';
 import type { IcmpEcho, NetworkFlow, NetworkPath } from '#lib/wire/flow.ts';
 import type {
@@ -67,8 +67,6 @@ const hashOf = (text: string): number =>
 
 const nodeAddressOf = ({ status }: KubeObject): string => status?.addresses?.[0]?.address ?? '';
 
-const isLoopback = (ip: string): boolean => ip.startsWith('127.') || ip === '::1';
-
 class ClusterNetworkClient implements NetworkClient {
   constructor(
     private readonly view: NetworkObjectCache,
@@ -97,7 +95,7 @@ class ClusterNetworkClient implements NetworkClient {
 
   connect(ip: string, port: number, at: number, protocol: 'TCP' | 'UDP' = 'TCP', sequence = 0): Connection {
     const { found, rule, ...route } = this.lead(ip, port, at, protocol, sequence);
-    const flow = { at, protocol, client: this.own.ip, asked: { ip, port }, ...route };
+    const flow = { at, protocol, client: this.own.ip, destination: { ip, port }, ...route };
     const connection = transmitConnection(
       this.wires,
       flow,
@@ -117,10 +115,10 @@ class ClusterNetworkClient implements NetworkClient {
   /** `rule` is the one that the connection has matched. */
   private describe(flow: ConnectionDecision['flow'], rule?: ServiceProxyRule): ConnectionDecision {
     const { view, own } = this;
-    const { asked, server = asked } = flow;
+    const { destination, server = destination } = flow;
     const service = this.describeService(flow, rule);
     const serverPod = view.podAt(server.ip);
-    const isLocal = isLoopback(server.ip) || server.ip === own.ip || (service !== undefined && !flow.server);
+    const isLocal = isLoopbackAddress(server.ip) || server.ip === own.ip || (service !== undefined && !flow.server);
     const list = (direction: 'Egress' | 'Ingress', pod: KubeObject | undefined): string[] =>
       isLocal
         ? []
@@ -132,20 +130,20 @@ class ClusterNetworkClient implements NetworkClient {
       clientPod: own.pod,
       serverPod,
       service,
-      isUnroutable: this.isGuest && this.isInside(asked.ip),
+      isUnroutable: this.isGuest && this.isInside(destination.ip),
       policies: { Egress: list('Egress', own.pod), Ingress: list('Ingress', serverPod) },
     };
   }
 
   private describeService(
-    { asked, server, protocol, outcome, at }: ConnectionDecision['flow'],
+    { destination, server, protocol, outcome, at }: ConnectionDecision['flow'],
     rule: ServiceProxyRule | undefined,
   ): ServiceDecision | undefined {
     const { view } = this;
     // Without a rule, the connection to a node port goes to the host itself, which refuses it.
-    const isNode = rule ? rule.nodePort === asked.port : outcome === 'refused' && this.isNode(asked.ip);
-    const current = findProxyRule(view, undefined, { ...asked, protocol, isNode }, at);
-    const name = (rule ?? current)?.name ?? findServiceName(view, asked.ip);
+    const isNode = rule ? rule.nodePort === destination.port : outcome === 'refused' && this.isNode(destination.ip);
+    const current = findProxyRule(view, undefined, { ...destination, protocol, isNode }, at);
+    const name = (rule ?? current)?.name ?? findServiceName(view, destination.ip);
     if (name === undefined) return undefined;
 
     const endpoints = current?.endpoints ?? [];
@@ -159,12 +157,12 @@ class ClusterNetworkClient implements NetworkClient {
       hasRule: Boolean(rule),
       isStale: rule ? isOutdated : current !== undefined,
       hasUnready: listed.some(({ conditions }) => conditions?.ready === false && !conditions.terminating),
-      trafficPolicy: rule?.clusterIP === asked.ip ? 'internalTrafficPolicy' : 'externalTrafficPolicy',
+      trafficPolicy: rule?.clusterIP === destination.ip ? 'internalTrafficPolicy' : 'externalTrafficPolicy',
     };
   }
 
   private lead(ip: string, port: number, at: number, protocol: 'TCP' | 'UDP', sequence: number): RouteResult {
-    if (isLoopback(ip)) return this.onLoopback(ip, port, at, protocol, sequence);
+    if (isLoopbackAddress(ip)) return this.onLoopback(ip, port, at, protocol, sequence);
     if (this.isGuest && this.isInside(ip)) return { found: { outcome: 'timeout' } };
 
     const rule = this.findServiceRule(ip, port, protocol, at);
@@ -233,7 +231,7 @@ class ClusterNetworkClient implements NetworkClient {
       at,
       protocol: 'ICMP',
       client: this.own.ip,
-      asked: { ip, port: 0 },
+      destination: { ip, port: 0 },
       ...(echo ? { echo } : {}),
     } as const;
     const found: Connection = this.isAddressInUse(ip, at)
@@ -252,7 +250,7 @@ class ClusterNetworkClient implements NetworkClient {
   }
 
   private isAddressInUse(ip: string, at: number): boolean {
-    if (isLoopback(ip) || ip === this.own.ip) return true;
+    if (isLoopbackAddress(ip) || ip === this.own.ip) return true;
     if (this.isGuest && this.isInside(ip)) return false;
     const pod = this.view.podAt(ip);
     if (pod) return !this.stoppedBy({ ip, pod }, 0, 'ICMP');

@@ -54,7 +54,7 @@ const toServicePortInfo = ({ metadata, spec, status }: StoredObject, port: Json)
 });
 
 const listServicePorts = (view: NetworkObjectCache): readonly ServicePortEntry[] =>
-  view.once('portals', () =>
+  view.once('serviceRules', () =>
     view.services().flatMap((service) => {
       const hasAddress = service.spec.clusterIP && service.spec.clusterIP !== 'None';
       return hasAddress

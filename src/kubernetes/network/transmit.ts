@@ -19,7 +19,7 @@ export function transmitConnection(
 
   // The request reaches the server; only the responses are dropped.
   const oneWayListener = lost === 'back' && found.outcome === 'open' ? { oneWayListener: found.listener } : {};
-  if (flow.outcome !== 'open') return { outcome: flow.outcome, talk: flow, ...oneWayListener };
+  if (flow.outcome !== 'open') return { outcome: flow.outcome, flow: flow, ...oneWayListener };
   if (found.outcome !== 'open') return found;
 
   const { respond, converse } = found.listener;

@@ -26,7 +26,7 @@ export interface NetworkFlow {
   /** The client's port, assigned by the observer. */
   port?: number;
   /** The destination that the client connected to, which may be a Service. */
-  asked: IpEndpoint;
+  destination: IpEndpoint;
   /** The Service's backend, once one has been selected. */
   server?: IpEndpoint;
   /** The client's source address is preserved, even through a NodePort. */
@@ -41,7 +41,7 @@ export interface NetworkFlow {
   /** How long the client has tried or will try, in milliseconds. */
   tried?: number;
   /** Marks a retransmission after this many milliseconds, by a client that received no response. */
-  again?: number;
+  retransmittedAfter?: number;
   echo?: IcmpEcho;
   exchanges: FlowExchange[];
 }

@@ -26,7 +26,7 @@ export type Connection = ConnectFailure | { outcome: 'open'; ip: string; port: n
 export interface ConnectFailure {
   outcome: 'refused' | 'timeout' | 'unreachable';
   /** The flow as observers captured it. A client that keeps retrying adds to it. */
-  talk?: NetworkFlow;
+  flow?: NetworkFlow;
   /** A listener that receives the client's packets although its responses are lost. */
   oneWayListener?: PortListener;
 }

@@ -123,7 +123,7 @@ export interface IngressControllerState {
   /** The last observed version of each Ingress by UID, and which Ingresses the controller ignores. */
   seen: Readonly<Record<string, string>>;
   /** Maps a host and path to the owning Ingress, for the admission webhook: `corn.lab /flour` to `mill/corn`. */
-  taken: Readonly<Record<string, string>>;
+  pathOwners: Readonly<Record<string, string>>;
   /** The limits of the lab that have been reported. */
   limits?: readonly string[];
 }

@@ -20,9 +20,9 @@ export const isCapturing = (hosts: readonly HostState[]): boolean =>
 
 function appendToCapture(capture: PacketCapture, exchanges: CapturedExchange): void {
   // The previous exchange is counted only now, because its payload was not yet known when it was buffered.
-  capture.size += sizeOf(capture.heard.at(-1));
+  capture.size += sizeOf(capture.exchanges.at(-1));
   if (capture.size > maxBufferSize) capture.missed += 1;
-  else capture.heard.push(exchanges);
+  else capture.exchanges.push(exchanges);
 }
 
 /**
@@ -48,7 +48,7 @@ function trafficOnHost(
   const isHere = ({ host }: { host: string }): boolean => host === name;
   const own = there.filter(isHere);
   const others = back.filter(isHere);
-  return own.length > 0 ? [{ talk: exchange, ...way, there: own, back: others }] : [];
+  return own.length > 0 ? [{ flow: exchange, ...way, there: own, back: others }] : [];
 }
 
 /**
@@ -56,8 +56,8 @@ function trafficOnHost(
  * instant.
  */
 function routeExchange(hosts: readonly HostState[], exchange: NetworkFlow, count: number, counts = false): PacketPath {
-  const { client, asked, at } = exchange;
-  exchange.port ??= firstPort + seededInt(28_232, 'port', client, asked.ip, asked.port, at, count);
+  const { client, destination, at } = exchange;
+  exchange.port ??= firstPort + seededInt(28_232, 'port', client, destination.ip, destination.port, at, count);
   return applyPacketFilters(
     hosts,
     computePacketPath(hosts, exchange, { ip: client, port: exchange.port }),
@@ -88,7 +88,14 @@ export function findConnectionFailure(
   server: IpEndpoint,
   at: Instant,
 ): 'refused' | 'timeout' | undefined {
-  const loss = findPacketDrop(hosts, { at, protocol: 'TCP', client, asked: server, outcome: 'open', exchanges: [] });
+  const loss = findPacketDrop(hosts, {
+    at,
+    protocol: 'TCP',
+    client,
+    destination: server,
+    outcome: 'open',
+    exchanges: [],
+  });
   return loss && (loss === 'refused' ? 'refused' : 'timeout');
 }
 
@@ -99,7 +106,7 @@ export function captureExchange(hosts: readonly HostState[], exchange: NetworkFl
   const way = routeExchange(
     hosts,
     exchange,
-    captures.reduce((sum, { heard }) => sum + heard.length, 0),
+    captures.reduce((sum, { exchanges: heard }) => sum + heard.length, 0),
   );
   for (const host of hosts) {
     for (const capture of host.captures ?? []) {
@@ -133,7 +140,7 @@ export function readPodCapture(host: HostState, pod: string, now: Instant): read
   const known = host.captures?.find((capture) => capture.pod === pod);
   if (known) known.seenAt = now;
   else startCapture(host, now, pod);
-  return known?.heard ?? [];
+  return known?.exchanges ?? [];
 }
 
 export function startCapture(host: HostState, now: Instant, pod?: string): number {
@@ -141,19 +148,19 @@ export function startCapture(host: HostState, now: Instant, pod?: string): numbe
   const id = Math.max(0, ...others.map((each) => each.id)) + 1;
   host.captures = [
     ...others,
-    { id, heard: [], size: 0, missed: 0, seenAt: now, ...(pod === undefined ? {} : { pod }) },
+    { id, exchanges: [], size: 0, missed: 0, seenAt: now, ...(pod === undefined ? {} : { pod }) },
   ];
   return id;
 }
 
 /** Returns and clears the traffic captured since the last call. */
-export function drainCapture(host: HostState, id: number, now: Instant): Pick<PacketCapture, 'heard' | 'missed'> {
+export function drainCapture(host: HostState, id: number, now: Instant): Pick<PacketCapture, 'exchanges' | 'missed'> {
   const capture = host.captures?.find((each) => each.id === id);
-  if (!capture) return { heard: [], missed: 0 };
-  const { heard, missed } = capture;
+  if (!capture) return { exchanges: [], missed: 0 };
+  const { exchanges: heard, missed } = capture;
   if (heard.length > 0 || now - capture.seenAt > idleTimeoutMs / 2)
-    Object.assign(capture, { heard: [], size: 0, missed: 0, seenAt: now });
-  return { heard, missed };
+    Object.assign(capture, { exchanges: [], size: 0, missed: 0, seenAt: now });
+  return { exchanges: heard, missed };
 }
 
 export function endCapture(host: HostState, id: number): void {

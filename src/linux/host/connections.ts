@@ -1,5 +1,6 @@
 // Derives the established TCP connections on the host network from the servers that each program is configured to use,
 // provided that they are listening.
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 import { type Instant, seededInt } from '#lib/sim/index.ts';
 import { readFile } from './files.ts';
 import { parseProgramFlags } from './flags.ts';
@@ -62,7 +63,7 @@ function* outgoingConnections(
       const [, name = '', port = '443'] = /^https?:\/\/([^:/]+)(?::(\d+))?/.exec(url) ?? [];
       const address =
         parseHostsFile(readFile(host, '/etc/hosts') ?? '').find(({ names }) => names.includes(name))?.address ?? name;
-      const isLoopback = address.startsWith('127.');
+      const isLoopback = isLoopbackAddress(address);
       const serverHost = isLoopback ? host : hosts.find(({ facts }) => facts.address === address);
       const found = serverHost && listenerAt(serverHost, address, Number(port), now);
       if (!found) continue;

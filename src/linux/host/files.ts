@@ -52,7 +52,7 @@ export function writeFile(
     ...(at === undefined ? {} : { at }),
   };
   delete file.size;
-  delete file.taken;
+  delete file.diskUsage;
   host.files[path] = file;
 }
 

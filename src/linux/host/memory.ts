@@ -10,7 +10,7 @@ export const swapAreaKiB = ({ files }: Pick<HostState, 'files'>, area: string): 
 
 export interface HostMemoryStats {
   total: number;
-  taken: number;
+  used: number;
   free: number;
   shared: number;
   /** Includes `buffers`. */
@@ -30,17 +30,17 @@ export function getMemoryStats(
 ): HostMemoryStats {
   const { facts, kernel } = host;
   const total = parseKibibytes(facts.memory);
-  const taken = usedBytes === undefined ? Math.round(total * 0.19) : Math.min(total, Math.ceil(usedBytes / 1024));
+  const used = usedBytes === undefined ? Math.round(total * 0.19) : Math.min(total, Math.ceil(usedBytes / 1024));
   // The kernel gives up its cache when programs need the memory.
-  const cached = Math.round(Math.min(total * 0.36, (total - taken) * 0.8));
+  const cached = Math.round(Math.min(total * 0.36, (total - used) * 0.8));
   return {
     total,
-    taken,
-    free: total - taken - cached,
+    used,
+    free: total - used - cached,
     shared: Math.round(total * 0.001),
     cached,
     buffers: Math.round(cached * 0.1),
-    available: total - taken,
+    available: total - used,
     swap: (kernel?.swaps ?? []).reduce((sum, area) => sum + swapAreaKiB(host, area), 0),
   };
 }

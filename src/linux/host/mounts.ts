@@ -45,7 +45,7 @@ export function rootDiskOf({
 }: HostState): MountEntry & { size: number; used: number; available: number } {
   const size = parseKibibytes(facts.ephemeralStorage);
   let bytes = images.reduce((sum, image) => sum + image.bytes, 0);
-  for (const path in files) bytes += files[path]?.taken ?? 0;
+  for (const path in files) bytes += files[path]?.diskUsage ?? 0;
   const used = baseUsageKiB + Math.ceil(bytes / 1024);
   return {
     source: '/dev/vda1',

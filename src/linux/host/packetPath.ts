@@ -1,4 +1,5 @@
 // Computes a packet's round-trip path: the hosts and interfaces that it crosses, and its addresses at each one.
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import type { IpEndpoint, NetworkFlow } from '#lib/wire/flow.ts';
 import {
@@ -106,17 +107,17 @@ const rewriteSource = ({ source, target }: PacketAddresses, address: string, isN
 /** The hosts that a flow crosses, and the one that drops it, if any. Undefined if it stays inside a Pod. */
 function routeOf(
   hosts: readonly HostState[],
-  { asked, server = asked, gate: entry = asked.ip, outcome, stoppedBy }: NetworkFlow,
+  { destination, server = destination, gate: entry = destination.ip, outcome, stoppedBy }: NetworkFlow,
   client: IpEndpoint,
 ): { pathHosts: HostState[]; gate: HostState; end: HostState | undefined; stopsAt: HostState | undefined } | undefined {
   const homeOf = (ip: string): HostState | undefined =>
     hosts.find((host) => host.facts.address === ip || routesPodIp(host, ip));
   const home = homeOf(client.ip);
-  if (!home || (isPodOn(home, client.ip) && asked.ip.startsWith('127.'))) return undefined;
+  if (!home || (isPodOn(home, client.ip) && isLoopbackAddress(destination.ip))) return undefined;
 
   // The host where the Service address is translated to an endpoint (DNAT).
   const gate = hosts.find(({ facts }) => facts.address === entry) ?? home;
-  const end = asked.ip.startsWith('127.') && server === asked ? home : homeOf(server.ip);
+  const end = isLoopbackAddress(destination.ip) && server === destination ? home : homeOf(server.ip);
   const pathHosts = [home, gate, ...(end ? [end] : [])].filter((host, i, all) => host !== all[i - 1]);
   const isNowhere = !end && outcome === 'unreachable';
   const stopsAt = isNowhere ? home : stoppedBy && { Egress: home, Service: gate, Ingress: end }[stoppedBy];
@@ -128,12 +129,12 @@ function legsOf(hosts: readonly HostState[], flow: NetworkFlow, client: IpEndpoi
   if (!route) return [];
 
   const { pathHosts, gate, end, stopsAt } = route;
-  const { asked, server = asked, keepsClient } = flow;
+  const { destination, server = destination, keepsClient } = flow;
   const podSideIfOn = (host: HostState, ip: string): Side | undefined =>
     isPodOn(host, ip) ? podSide(host, ip) : undefined;
   const lastSide = (host: HostState): Side | undefined => (end ? podSideIfOn(host, server.ip) : externalSide(host));
   const legs: Leg[] = [];
-  let packet: PacketAddresses = { source: client, target: asked };
+  let packet: PacketAddresses = { source: client, target: destination };
   let isEncapsulated = false;
   for (const [i, host] of pathHosts.entries()) {
     const previous = pathHosts[i - 1];

@@ -43,14 +43,14 @@ export interface PacketPath {
 
 /** A network exchange, with the interfaces that it crosses on this host. */
 export interface CapturedExchange extends PacketPath {
-  talk: NetworkFlow;
+  flow: NetworkFlow;
 }
 
 export interface PacketCapture {
   id: number;
   /** The IP of the Pod, if the capture runs inside a Pod. */
   pod?: string;
-  heard: CapturedExchange[];
+  exchanges: CapturedExchange[];
   /** The approximate size of the buffered traffic, in characters. */
   size: number;
   /** The number of exchanges dropped because the buffer was full. */

@@ -67,7 +67,7 @@ export interface ContainerRun {
   /** The ports that the program listens on. */
   ports?: number[];
   /** The host network ports that the program needed but that were already in use when it started. */
-  taken?: number[];
+  portsInUse?: number[];
   children?: ContainerChildProcess[];
   /**
    * The response to a termination signal: the delay in milliseconds and the exit code, or `never` if the signal is
@@ -81,7 +81,7 @@ export interface ContainerRun {
   /** When the program will have written the files that other programs on the host are waiting for. */
   provides?: Instant;
   /** The run's writes to volumes have been copied to the Pod's record. */
-  kept?: true;
+  areWritesCopied?: true;
   /** Writes to the container's writable layer made by exec commands. */
   writes?: FileWrite[];
   /** The path of the log file, set when the log is first read. */
@@ -94,9 +94,9 @@ export interface ContainerRun {
   /** A signal that was or will be delivered and that the program handles itself. */
   signal?: { at: Instant; name: string };
   /** Log lines that incoming requests have produced since then. */
-  asked?: { at: Instant; text: string; stream: 'stdout' | 'stderr' }[];
+  pendingLogLines?: { at: Instant; text: string; stream: 'stdout' | 'stderr' }[];
   /** The history of the program's connection status with the API server, oldest first. */
-  standings?: ApiClientStatus[];
+  apiStatuses?: ApiClientStatus[];
   /** Set once a program that watches the API has tried to connect. */
   api?: ContainerApiConnection;
   /** The program is not configured to use the API, like CoreDNS without its kubernetes plugin. */
@@ -123,7 +123,7 @@ export interface ContainerRun {
    * Files mounted with a subPath from ConfigMaps and similar volumes, keyed by container path. They keep the contents
    * they had at startup.
    */
-  fixed?: Record<string, string>;
+  subPathFiles?: Record<string, string>;
   /** The outcome has been simulated only up to this time and must be reevaluated then. */
   knownUntil?: Instant;
 }
@@ -146,7 +146,7 @@ export interface ContainerSlot {
   pull?: { from: Instant; until: Instant };
   pulled?: true;
   /** The container must run again, regardless of its restart policy. */
-  again?: true;
+  mustRestart?: true;
   /** The earliest time of the next attempt. */
   retryAt?: Instant;
   /** The last restart backoff, in milliseconds. The next one is twice as long. */
@@ -198,7 +198,7 @@ export interface HostPod {
   made?: { logs: string };
   seenAt: Instant;
   /** The start time of the kubelet instance that admitted the Pod. */
-  taken?: Instant;
+  kubeletStart?: Instant;
   mount?: { failures: number; at: Instant };
   mounted?: true;
   sandbox?: Sandbox;

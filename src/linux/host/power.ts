@@ -39,10 +39,10 @@ export function shutDownHost(host: HostState, now: Instant, awayUntil: Instant):
   for (const unit of Object.keys(host.units)) stopUnit(host, unit, now);
   for (const pod of Object.values(host.pods)) terminatePod(pod, now);
   for (const path of Object.keys(host.files)) if (isInMemory(path)) delete host.files[path];
-  delete host.left;
+  delete host.detachedProcesses;
   unmountAll(host);
   host.kernel = { parameters: {}, modules: [], swaps: [] };
-  host.portals = [];
+  host.staleServiceRules = [];
   host.awayUntil = awayUntil;
 }
 

@@ -192,7 +192,7 @@ function podProcesses(host: HostState, pod: HostPod, now: Instant): HostProcess[
   ];
 }
 
-const detachedProcesses = ({ left = [] }: HostState): HostProcess[] =>
+const detachedProcesses = ({ detachedProcesses: left = [] }: HostState): HostProcess[] =>
   left.map(({ port, ...program }) => ({
     ...program,
     ppid: 1,

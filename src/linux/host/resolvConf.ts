@@ -1,4 +1,5 @@
 // Parses /etc/resolv.conf.
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 
 export interface ResolverConfig {
   servers: readonly string[];
@@ -21,4 +22,4 @@ export function parseResolvConf(text = ''): ResolverConfig {
 }
 
 export const findLoopbackServer = (text: string | undefined): string | undefined =>
-  parseResolvConf(text).servers.find((server) => server.startsWith('127.') || server === '::1');
+  parseResolvConf(text).servers.find((server) => isLoopbackAddress(server));

@@ -92,5 +92,5 @@ export function sendSignal(host: HostState, process: HostProcess, signal: string
     if (host.units[unit]) recordUnitExit(host, unit, now, end);
     // On a control plane without systemd units, a killed program is not restarted.
     else delete host.processes[unit];
-  } else if (end) host.left = host.left?.filter((program) => program.pid !== pid);
+  } else if (end) host.detachedProcesses = host.detachedProcesses?.filter((program) => program.pid !== pid);
 }

@@ -41,7 +41,7 @@ const readConfigField = (text: string | undefined, field: KubeletField): string 
   new RegExp(`^${field}:\\s*"?([^"\\s]+)`, 'm').exec(text ?? '')?.[1];
 
 const kubelet: ListenRule<DeclaredFlag<'kubelet'>> = (host, flags) => {
-  const config = host.kubeletConfig ?? readFile(host, flags.get('config') ?? '');
+  const config = host.kubeletConfig;
   const port = (flag: DeclaredFlag<'kubelet'>, field: KubeletField, defaultPort: number): number =>
     Number(flags.get(flag) ?? readConfigField(config, field) ?? defaultPort);
   const address = normalizeBindAddress(flags.get('address') ?? readConfigField(config, 'address'));

@@ -29,7 +29,7 @@ export interface HostFile {
   /** The size in bytes, if it differs from the length of `text`. */
   size?: number;
   /** The disk usage in bytes of a file whose contents are not stored. */
-  taken?: number;
+  diskUsage?: number;
   /** The modification time, recorded only where it matters. */
   at?: Instant;
   /** In a home directory: the computer's time at which the version with this path and `at` was saved. */
@@ -122,7 +122,7 @@ export interface HostState extends HostControlPlaneState, HostKubeletState {
   /** The argv of each program that runs directly on the host, keyed by name. */
   processes: Record<string, string[]>;
   /** Processes that the user started and left running. */
-  left?: DetachedProcess[];
+  detachedProcesses?: DetachedProcess[];
   /** The most recently allocated PID. */
   lastPid?: number;
   bootedAt: Instant;
@@ -133,7 +133,7 @@ export interface HostState extends HostControlPlaneState, HostKubeletState {
   /** When systemd last reloaded the unit files. */
   reloadedAt?: Instant;
   /** The drop-in directories that existed at the last reload. systemd ignores any others. */
-  dropInFolders?: string[];
+  dropInDirectories?: string[];
   kernel?: KernelState;
   /** The IP address that the CNI plugin has assigned most recently. */
   lastPodAddress?: string;
@@ -163,13 +163,13 @@ export interface HostState extends HostControlPlaneState, HostKubeletState {
    * The kubelet start that has been reported. The next fields are the start that registered the Node, and the CSI
    * drivers listed in its CSINode.
    */
-  toldStart?: Instant;
+  reportedStart?: Instant;
   registeredStart?: Instant;
   csiDrivers?: string[];
   /** Whether the kubelet last reported the Node as unschedulable. */
-  toldCordon?: boolean;
+  reportedUnschedulable?: boolean;
   /** The Service rules left in the kernel while kube-proxy is not running. Managed by the `network` module. */
-  portals?: readonly object[];
+  staleServiceRules?: readonly object[];
   /** The packet captures running on the host. */
   captures?: PacketCapture[];
   /** The container runtime. `hollow` only pretends to run containers, like the kubelets in the recordings. */

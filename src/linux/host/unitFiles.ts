@@ -176,12 +176,12 @@ export function hasChangedOnDisk(host: HostState, unit: string): boolean {
   const known = host.units[unitKeyOf(unit)]?.definition;
   if (known === undefined || unitFileState(host, unit) === 'masked') return false;
   const readAt = Math.max(host.units[unitKeyOf(unit)]?.readAt ?? 0, host.reloadedAt ?? host.bootedAt);
-  const isLater = [fragmentPathOf(host, unit), ...dropInsOf(host, unit, host.dropInFolders)].some(
+  const isLater = [fragmentPathOf(host, unit), ...dropInsOf(host, unit, host.dropInDirectories)].some(
     (path) => path !== undefined && (host.files[path]?.at ?? 0) > readAt,
   );
   // Only fields of the stored definition are compared, so a field that an older version of cka-lab did not parse is not
   // a change.
-  const now = readUnitDefinition(host, unit, host.dropInFolders);
+  const now = readUnitDefinition(host, unit, host.dropInDirectories);
   return (
     isLater ||
     Object.entries(known).some(

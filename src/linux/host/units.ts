@@ -42,7 +42,7 @@ export const hasBadSetting = (host: HostState, unit: string): boolean =>
 /** Reloads the files of all units, like `systemctl daemon-reload`. */
 export function reloadUnits(host: HostState, at: Instant): void {
   host.reloadedAt = at;
-  host.dropInFolders = listDropInDirectories(host);
+  host.dropInDirectories = listDropInDirectories(host);
   // A masked unit keeps its previous definition.
   for (const [key, unit] of Object.entries(host.units)) {
     if (['masked', undefined].includes(unitFileState(host, key))) continue;
@@ -169,13 +169,9 @@ const signalNumbers: Readonly<Record<string, number>> = {
   TRAP: 5,
 };
 
-/**
- * The unit's restart policy. Falls back to the files on disk, because definitions stored by older versions of cka-lab
- * lack it.
- */
+/** The restart policy that systemd has loaded, or would load for a unit that it has not read yet. */
 export const restartPolicyOf = (host: HostState, key: string): { when: string; after: number } => {
-  const known = host.units[key]?.definition;
-  const { restart = 'no', restartAfter = 100 } = known?.restart === undefined ? readUnitDefinition(host, key) : known;
+  const { restart = 'no', restartAfter = 100 } = host.units[key]?.definition ?? readUnitDefinition(host, key);
   return { when: restart, after: restartAfter };
 };
 

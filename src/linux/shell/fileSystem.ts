@@ -15,7 +15,7 @@ export interface FileInfo {
   /** In bytes. */
   size: number;
   /** The disk usage in bytes, if it differs from `size`. */
-  taken?: number | undefined;
+  diskUsage?: number | undefined;
   /** Set if only this beginning of the contents is stored. */
   storedText?: string | undefined;
   at: Instant;

@@ -93,8 +93,8 @@ export class HostFiles implements ShellFileSystem {
         get size() {
           return file.directory ? 4096 : (file.size ?? byteLength(file.text));
         },
-        taken: file.taken,
-        storedText: file.taken === undefined ? undefined : file.text,
+        diskUsage: file.diskUsage,
+        storedText: file.diskUsage === undefined ? undefined : file.text,
         at: file.at ?? this.host.installedAt ?? this.host.bootedAt,
       }
     );
@@ -126,14 +126,14 @@ export class HostFiles implements ShellFileSystem {
     if (file.directory) throw new FileError('EISDIR');
     if (!this.may(real, 'r')) throw new FileError('EACCES');
     // A program's file also has a size, but its text identifies the program.
-    return file.taken === undefined ? file.text : readFilledText(file.text, file.size);
+    return file.diskUsage === undefined ? file.text : readFilledText(file.text, file.size);
   }
 
   isStandIn(path: string): boolean {
     // A process substitution has a path, but no file.
     const info = this.stat(path) && this.found(path).file;
     // A file in /proc has its content, and the size 0.
-    return !!info?.size && info.taken === undefined;
+    return !!info?.size && info.diskUsage === undefined;
   }
 
   write(path: string, text: string): void {
@@ -156,7 +156,7 @@ export class HostFiles implements ShellFileSystem {
 
     const {
       size: _,
-      taken: __,
+      diskUsage: __,
       ...kept
     } = file ?? {
       mode: 0o644,
@@ -171,7 +171,7 @@ export class HostFiles implements ShellFileSystem {
     if (this.stat(path)?.special) return size;
     if (mode === 'extend') checkStreamLimit('cluster', size);
 
-    const before = this.stat(path)?.taken ?? 0;
+    const before = this.stat(path)?.diskUsage ?? 0;
     const free = rootDiskOf(this.host).available * 1024 + before;
     if (mode === 'whole' && size > free) return free;
 
@@ -182,7 +182,7 @@ export class HostFiles implements ShellFileSystem {
     this.host.files[real] = {
       ...(this.entry(real) as HostFile),
       size: written,
-      taken: mode === 'sparse' ? Math.min(before, size) : written,
+      diskUsage: mode === 'sparse' ? Math.min(before, size) : written,
     };
 
     return written;

@@ -27,7 +27,7 @@ export type PingResult = { outcome: 'answer'; ttl: number } | { outcome: 'silenc
 /** A running packet capture on the network interfaces. */
 export interface CaptureHandle {
   /** Returns the traffic since the last call, and the number of exchanges dropped because the buffer was full. */
-  take(): { heard: readonly CapturedExchange[]; missed: number };
+  take(): { exchanges: readonly CapturedExchange[]; missed: number };
   /** Returns the wait until more traffic may be available. `next` is the arrival time of the next packet in flight. */
   wait(next: Instant): Extract<Wait, { for: 'change' | 'instant' }>;
   end(): void;

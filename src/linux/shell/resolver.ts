@@ -54,7 +54,7 @@ export function queryDnsServer(
   };
   if (reached.outcome !== 'open') {
     const answer = reached.oneWayListener?.converse?.(request);
-    reached.talk?.exchanges.push({ request, ...(answer ? { answer } : {}) });
+    reached.flow?.exchanges.push({ request, ...(answer ? { answer } : {}) });
     return reached.outcome;
   }
 
@@ -82,7 +82,7 @@ export function queryDnsServers(
     if (typeof messages !== 'string')
       return waited > 0 ? messages.map((message) => ({ ...message, took: waited + (message.took ?? 0) })) : messages;
     if (messages === 'timeout') waited += dnsTimeouts.once;
-    if (server.outcome === 'timeout' && server.talk) server.talk.tried = dnsTimeouts.whole;
+    if (server.outcome === 'timeout' && server.flow) server.flow.tried = dnsTimeouts.whole;
     failure = failure === 'timeout' ? failure : messages;
   }
   return failure;

@@ -339,7 +339,7 @@ export interface NetworkEnvironment {
    * Records a retransmission by a client that received no response. A client that is simulated ahead of time has
    * already reported it up front.
    */
-  again?(flow: NetworkFlow): void;
+  recordRetransmission?(flow: NetworkFlow): void;
   ping(address: string, echo?: IcmpEcho): PingResult;
   /** Starts a packet capture. */
   capture?(): CaptureHandle;

@@ -24,14 +24,17 @@ export function* listenUntilKilled(call: CommandCall, port: number): ShellProgra
 
   if (port < 1024 && user !== 'root') return printToolError(call, 'Permission denied');
   const pid = nextPid(host);
-  host.left = [...(host.left ?? []), { pid, argv: [call.name, ...call.args], user, since: machine.now(), port }];
+  host.detachedProcesses = [
+    ...(host.detachedProcesses ?? []),
+    { pid, argv: [call.name, ...call.args], user, since: machine.now(), port },
+  ];
 
-  const isRunning = (): boolean => machine.host.left?.some((program) => program.pid === pid) ?? false;
+  const isRunning = (): boolean => machine.host.detachedProcesses?.some((program) => program.pid === pid) ?? false;
   try {
     while (isRunning()) yield { for: 'change' };
     return sigtermExitStatus;
   } finally {
-    machine.host.left = machine.host.left?.filter((program) => program.pid !== pid);
+    machine.host.detachedProcesses = machine.host.detachedProcesses?.filter((program) => program.pid !== pid);
   }
 }
 
@@ -45,7 +48,7 @@ export const setsid: ShellCommand = function* (call) {
     return 1;
   }
   const machine = machineOf(call);
-  const count = (): number => machine.host.left?.length ?? 0;
+  const count = (): number => machine.host.detachedProcesses?.length ?? 0;
   const before = count();
   const program = runProgram(call, words);
   for (let step = program.next(); ; step = program.next(yield step.value)) {

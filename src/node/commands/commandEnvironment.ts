@@ -74,7 +74,7 @@ export interface CommandEnvironment {
   profile(): string;
   network(): ClusterNetwork;
   /** Runs containers that make network calls up to now. Call before observing or changing the network. */
-  gather(): void;
+  catchUp(): void;
   /** Returns the probe connections from a host's kubelet to its Pods in a time range. */
   probes(host: string, from: Instant, until: Instant): readonly NetworkFlow[];
   /** Call after modifying a host, so that the simulation reacts to the change. */

@@ -3,6 +3,7 @@
 import type { Transport } from '#kubernetes/client/index.ts';
 import { withTrafficCapture } from '#kubernetes/network/index.ts';
 import type { EffectLog } from '#lib/effects.ts';
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 import { getOwn } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import {
@@ -95,7 +96,7 @@ export class SimulatedHostMachine implements HostMachine {
       parseHostsFile(readFile(this.host, '/etc/hosts') ?? '').find(({ names }) => names.includes(hostname))?.address ??
       hostname;
     const at = (address: string): string => `${protocol}//${address}${port && `:${port}`}`;
-    const isNodeLoopback = found.startsWith('127.') && this.host !== this.environment.workstation();
+    const isNodeLoopback = isLoopbackAddress(found) && this.host !== this.environment.workstation();
     const transport = this.environment.connect(at(isNodeLoopback ? this.host.facts.address : found));
     return (
       transport &&

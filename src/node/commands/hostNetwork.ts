@@ -1,9 +1,11 @@
 // A host's network environment: its DNS resolver, its connectivity, and the local ports that kubectl listens on.
+
 import { parseRequestBody, parseRequestHeaders } from '#kubernetes/client/httpRequest.ts';
 import type { WatchCursor } from '#kubernetes/client/index.ts';
 import type { LocalPortService, PortForwardService, ProxyService } from '#kubernetes/client/localPortServices.ts';
 import { readWatchChunk } from '#kubernetes/client/watchStream.ts';
 import { transmitConnection } from '#kubernetes/network/index.ts';
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 import type { ServeWait } from '#lib/sim/index.ts';
 import type { IcmpEcho, NetworkFlow } from '#lib/wire/flow.ts';
 import type { Connection, NetworkClient, WebRequest, WebResponse } from '#lib/wire/index.ts';
@@ -23,7 +25,7 @@ import { createStubResolver, stubResolverAddress } from './network/resolved.ts';
 import { startPacketCapture } from './packetCapture.ts';
 
 export const isLocalAddress = (address: string, machine: HostMachine): boolean =>
-  address.startsWith('127.') || address === machine.host.facts.address;
+  isLoopbackAddress(address) || address === machine.host.facts.address;
 
 export const lookUpInHostsFile = ({ files }: HostMachine, name: string): string | undefined =>
   name === 'localhost'
@@ -148,9 +150,9 @@ function connectToHostProcess(machine: HostMachine, address: string, port: numbe
     ? machine.host
     : machine.environment.hosts().find(({ facts }) => facts.address === address);
   if (!targetHost) return undefined;
-  const isHere = targetHost === machine.host && address.startsWith('127.');
+  const isHere = targetHost === machine.host && isLoopbackAddress(address);
   const listens = ({ address: own, port: at, protocol }: ListeningSocket): boolean =>
-    at === port && protocol === 'tcp' && (isHere || !own.startsWith('127.'));
+    at === port && protocol === 'tcp' && (isHere || !isLoopbackAddress(own));
   // Load balancer connections are left to the cluster network, which knows the backends.
   const found = processesOf(targetHost, machine.now()).find(
     ({ pod, unit = '', sockets }) => pod === undefined && !/^(kube-|haproxy$)/.test(unit) && sockets.some(listens),
@@ -173,7 +175,7 @@ const hasLinkAddress = (host: HostMachine['host'], address: string): boolean =>
  * The TTL of a ping reply: each host on the route to a Pod decrements it, and external addresses are many hops away.
  */
 function replyTtlFor({ environment, host }: HostMachine, address: string): number {
-  if (address.startsWith('127.') || environment.hosts().some((each) => hasLinkAddress(each, address))) return 64;
+  if (isLoopbackAddress(address) || environment.hosts().some((each) => hasLinkAddress(each, address))) return 64;
   const home = environment
     .hosts()
     .find(({ pods }) => Object.values(pods).some(({ sandbox }) => sandbox?.ip === address));
@@ -218,10 +220,10 @@ const describeConnection = (
   { host, environment }: HostMachine,
   ip: string,
   port: number,
-): Pick<NetworkFlow, 'at' | 'client' | 'asked'> => ({
+): Pick<NetworkFlow, 'at' | 'client' | 'destination'> => ({
   at: environment.now(),
   client: host.facts.address,
-  asked: { ip, port },
+  destination: { ip, port },
 });
 
 const latestConnections = new WeakMap<HostMachine['host'], { at: number; sequence: number }>();
@@ -246,7 +248,7 @@ export function createHostNetworkEnvironment(machine: HostMachine): NetworkEnvir
     routes: () => routesOf(host, environment.hosts()),
     neighbors: () => listNeighbors(host, environment.hosts()),
     ping: (to, echo) => ping(machine, to, echo),
-    again: (flow) => environment.network().wires()?.record(flow),
+    recordRetransmission: (flow) => environment.network().wires()?.record(flow),
     capture: () => startPacketCapture(machine),
     listen: listenUntilKilled,
     // `::1` also refers to this host.

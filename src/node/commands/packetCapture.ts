@@ -8,19 +8,22 @@ const pollIntervalMs = 500;
 
 export function startPacketCapture(machine: HostMachine): CaptureHandle {
   // Flush pending traffic first, so that the capture excludes packets sent before it started.
-  machine.environment.gather();
+  machine.environment.catchUp();
   const id = startCapture(machine.host, machine.now());
   let seen = machine.now();
   return {
     take() {
       const { host, environment } = machine;
-      environment.gather();
+      environment.catchUp();
       const from = seen;
       const now = environment.now();
       seen = now;
-      const { heard, missed } = drainCapture(host, id, now);
+      const { exchanges, missed } = drainCapture(host, id, now);
       return {
-        heard: [...heard, ...traceExchangesOnHost(environment.hosts(), host, environment.probes(host.name, from, now))],
+        exchanges: [
+          ...exchanges,
+          ...traceExchangesOnHost(environment.hosts(), host, environment.probes(host.name, from, now)),
+        ],
         missed,
       };
     },

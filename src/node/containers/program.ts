@@ -20,7 +20,7 @@ export type OpenLines = Partial<Record<'stdout' | 'stderr', string>>;
 
 /** Recorded inputs in compressed form, because many results are empty and many repeat. */
 export interface PackedInputs {
-  answers: unknown[];
+  values: unknown[];
   /** In call order: an index into `answers`, or, if negative, the length of a run of empty results. */
   order: number[];
 }
@@ -30,7 +30,7 @@ export interface ProgramReplayState {
   /** Everything that the program did up to this time is committed. */
   until: Instant;
   /** The inputs recorded since the `from` checkpoint. */
-  heard?: PackedInputs;
+  inputs?: PackedInputs;
   /** The standard output since the last newline. It is not in the log yet, but an attached client receives it. */
   unfinished?: string;
   /** A checkpoint at the head of a loop. Earlier inputs no longer affect the program. */
@@ -129,7 +129,7 @@ export interface ContainerStartContext {
    */
   renewed?: { at: Instant; file(path: string): string | undefined };
   /** The history of the program's status with the API server. */
-  standings?: readonly ApiClientStatus[];
+  apiStatuses?: readonly ApiClientStatus[];
   /** The state of its connection to the API server. Undefined until it has tried to connect. */
   api?: ContainerApiConnection;
   recurring?: readonly RecurringLine[];

@@ -5,7 +5,7 @@ import type { Connection, NetworkClient } from '#lib/wire/index.ts';
 import type { FileGrowth } from '#linux/shell/index.ts';
 import type { ContainerRequest, ContainerResponse, PackedInputs, ProgramReplayState } from './program.ts';
 
-const unpackInputs = ({ answers, order }: PackedInputs): unknown[] =>
+const unpackInputs = ({ values: answers, order }: PackedInputs): unknown[] =>
   order.flatMap((place) => (place < 0 ? Array<null>(-place).fill(null) : [answers[place]]));
 
 function packInputs(inputs: readonly unknown[]): PackedInputs | undefined {
@@ -22,7 +22,7 @@ function packInputs(inputs: readonly unknown[]): PackedInputs | undefined {
       order.push(index);
     }
   }
-  return order.length > 0 ? { answers, order } : undefined;
+  return order.length > 0 ? { values: answers, order } : undefined;
 }
 
 /** Records when another program's write ended a wait. The write itself is forgotten once the file is written again. */
@@ -41,7 +41,7 @@ export class ReplayLog {
   /** A wake-up is recorded only once it has led to an input. */
   private unrecordedWakeUp: Instant | undefined;
   private next = 0;
-  private heard: unknown[];
+  private inputs: unknown[];
   /**
    * Whether calls are recorded and replayed. False while fast-forwarding to the loop checkpoint and after a server has
    * started.
@@ -56,12 +56,12 @@ export class ReplayLog {
   constructor(private readonly past: ProgramReplayState | undefined) {
     this.read = { ...past?.read };
     this.isOpen = past?.from === undefined;
-    this.heard = past?.heard ? unpackInputs(past.heard) : [];
+    this.inputs = past?.inputs ? unpackInputs(past.inputs) : [];
   }
 
   /** Whether the replay has caught up, so the next call is a new one. */
   get isCaughtUp(): boolean {
-    return this.next >= this.heard.length;
+    return this.next >= this.inputs.length;
   }
 
   /** Identifies the time since the last checkpoint, which a replay runs again. Undefined while nothing is recorded. */
@@ -77,21 +77,21 @@ export class ReplayLog {
   /** Returns the recorded result while replaying; otherwise makes the call and records its result. */
   recall<Result>(ask: () => Result): Result {
     if (!this.isOpen) return ask();
-    if (this.unrecordedWakeUp !== undefined) this.next = this.heard.push({ wokeAt: this.unrecordedWakeUp });
+    if (this.unrecordedWakeUp !== undefined) this.next = this.inputs.push({ wokeAt: this.unrecordedWakeUp });
     this.unrecordedWakeUp = undefined;
 
     const place = this.next;
     // Nested calls made to compute the result are folded into this entry.
-    if (this.isCaughtUp) this.heard.splice(place, Number.POSITIVE_INFINITY, ask() ?? null);
+    if (this.isCaughtUp) this.inputs.splice(place, Number.POSITIVE_INFINITY, ask() ?? null);
     this.next = place + 1;
 
-    const recorded = this.heard[place];
+    const recorded = this.inputs[place];
     return (recorded === null ? undefined : recorded) as Result;
   }
 
   /** While replaying, the time at which a write ended the wait that the program is in. */
   get recordedWakeUp(): Instant | undefined {
-    const entry = this.isOpen ? this.heard[this.next] : undefined;
+    const entry = this.isOpen ? this.inputs[this.next] : undefined;
     return isWakeUp(entry) ? entry.wokeAt : undefined;
   }
 
@@ -103,7 +103,7 @@ export class ReplayLog {
 
   /** Ends the replay early, because the rest of the log was recorded by a version that made other calls. */
   discardRest(): void {
-    this.heard.length = this.next;
+    this.inputs.length = this.next;
   }
 
   /**
@@ -112,7 +112,7 @@ export class ReplayLog {
    */
   hadNoNewInputs(): boolean {
     const before = this.known.size;
-    for (const answer of this.heard) if (answer !== null && !isWakeUp(answer)) this.known.add(JSON.stringify(answer));
+    for (const answer of this.inputs) if (answer !== null && !isWakeUp(answer)) this.known.add(JSON.stringify(answer));
     return !this.hasSideEffects && this.known.size === before;
   }
 
@@ -123,7 +123,7 @@ export class ReplayLog {
 
   /** Discards the inputs consumed so far, which no longer matter. */
   forget(): void {
-    this.heard = this.heard.slice(this.next);
+    this.inputs = this.inputs.slice(this.next);
     this.next = 0;
     this.checkpoints += 1;
     this.hasSideEffects = false;
@@ -135,7 +135,7 @@ export class ReplayLog {
    */
   joinFollowedText(): void {
     const joined: unknown[] = [];
-    for (const entry of this.heard.slice(0, this.next)) {
+    for (const entry of this.inputs.slice(0, this.next)) {
       const [firstWakeUp, first, wakeUp] = joined.slice(-3);
       const isSecondRound = isWakeUp(firstWakeUp) && isPrintedGrowth(first) && isWakeUp(wakeUp);
       if (isSecondRound && isPrintedGrowth(entry) && !entry.isRewritten)
@@ -143,7 +143,7 @@ export class ReplayLog {
       else joined.push(entry);
     }
 
-    this.heard = joined.concat(this.heard.slice(this.next));
+    this.inputs = joined.concat(this.inputs.slice(this.next));
     this.next = joined.length;
   }
 
@@ -181,12 +181,12 @@ export class ReplayLog {
 
   /** Returns the state to save for the next replay, omitting empty fields. */
   toSavedState(until: Instant, from: ProgramReplayState['from']): ProgramReplayState {
-    const inputs = packInputs(this.heard.slice(0, this.next));
+    const inputs = packInputs(this.inputs.slice(0, this.next));
     const { readAt, renewedAt } = this.past ?? {};
     const read = Object.keys(this.read).length > 0 ? { read: this.read } : {};
     return {
       until,
-      ...(inputs ? { heard: inputs } : {}),
+      ...(inputs ? { inputs: inputs } : {}),
       ...(from ? { from } : {}),
       ...read,
       ...(readAt === undefined ? {} : { readAt }),

@@ -45,13 +45,13 @@ const kubeletStartTime = ({ units }: HostState): Instant | undefined => units.ku
  * Whether the current kubelet process has admitted the Pod. Records saved by older versions lack `taken` and count as
  * admitted.
  */
-export const isAdmitted = (host: HostState, { taken }: HostPod): boolean =>
-  taken === undefined || taken === kubeletStartTime(host);
+export const isAdmitted = (host: HostState, { kubeletStart }: HostPod): boolean =>
+  kubeletStart === undefined || kubeletStart === kubeletStartTime(host);
 
 /** Marks the Pod as admitted, so that it counts when later Pods are admitted. */
 export function markAdmitted(host: HostState, record: HostPod): void {
   const handler = kubeletStartTime(host);
-  if (handler !== undefined) record.taken = handler;
+  if (handler !== undefined) record.kubeletStart = handler;
 }
 
 /**

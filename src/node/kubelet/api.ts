@@ -71,7 +71,7 @@ export interface KubeletApiDeps {
   /** The requests per second that reach an IP address. */
   load?: LoadMeter;
   /** Catches up all simulated programs that may have sent requests to one of this kubelet's containers. */
-  gather?(): void;
+  catchUp?(): void;
   caller?: KubeletCaller | undefined;
 }
 
@@ -91,7 +91,7 @@ function connectToKubelet(
 }
 
 export function createKubeletApi(found: HostState | undefined, deps: KubeletApiDeps): KubeletApi {
-  const { now, sleeps = [], seed, client = unreachableClient, wake = () => {}, load, gather, network } = deps;
+  const { now, sleeps = [], seed, client = unreachableClient, wake = () => {}, load, catchUp: gather, network } = deps;
   const context = { now, sleeps, client, seed, network, runHostProgram: deps.runHostProgram };
   // Hollow nodes have no certificates.
   const caller = found?.runtime === 'hollow' ? undefined : deps.caller;

@@ -46,7 +46,10 @@ function findLaggingRuns(sync: PodSyncContext): LaggingRun[] {
     const until = isLast ? (run.exit?.at ?? now) : now;
     const { readAt, read }: Partial<ProgramReplayState> = run.past ?? {};
     const isUpToDate =
-      run.past?.until === until && run.log !== undefined && !run.asked && (readAt === undefined || read !== undefined);
+      run.past?.until === until &&
+      run.log !== undefined &&
+      !run.pendingLogLines &&
+      (readAt === undefined || read !== undefined);
     return isUpToDate ? [] : [{ sync, container, run, until, isLast }];
   });
 }
@@ -120,8 +123,8 @@ function commitRunProgress(
     run.log ??
     logPathOf(record, container.name, run.config?.attempt ?? getOwn(record.containers, container.name)?.restarts ?? 0);
   openLog(host, record, container.name, { id: run.id, path });
-  const logLines = [...lines, ...(run.asked ?? [])];
-  updateTask(run, { past, log: path, asked: undefined });
+  const logLines = [...lines, ...(run.pendingLogLines ?? [])];
+  updateTask(run, { past, log: path, pendingLogLines: undefined });
   appendLog(
     host,
     path,

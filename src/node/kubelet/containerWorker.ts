@@ -85,23 +85,23 @@ function applyImageChange(sync: PodSyncContext, container: Container, slot: Cont
   slot.image = container.image!;
   for (const key of ['pull', 'pulled', 'retryAt', 'backoff', 'pullBackoff'] as const) delete slot[key];
   slot.waiting = { reason: 'ContainerCreating' };
-  if (slot.again || !isRunning(slot, sync.now) || containerKindOf(sync.spec, container) === 'init') return;
+  if (slot.mustRestart || !isRunning(slot, sync.now) || containerKindOf(sync.spec, container) === 'init') return;
 
   const message = `Container ${container.name} definition changed, will be restarted`;
   recordPodEvent(sync, { reason: 'Killing', message, container });
   stopContainerRun(sync, container, slot, sync.spec.terminationGracePeriodSeconds ?? 30);
-  slot.again = true;
+  slot.mustRestart = true;
 }
 
 /** Persists the effects of a run: when the kubelet first sees that it has exited, the run is simulated to its end. */
 export function finalizeExitedRun(sync: PodSyncContext, container: Container): void {
   const run = getOwn(sync.record.containers, container.name)?.run;
-  if (!run?.exit || run.exit.at > sync.now || run.kept) return;
+  if (!run?.exit || run.exit.at > sync.now || run.areWritesCopied) return;
 
   if (run.exit.isPredicted) catchUpPod(sync);
   if (!run.exit) return;
 
-  updateTask(run, { kept: true });
+  updateTask(run, { areWritesCopied: true });
   if (run.startedAt === 0 || sync.host.runtime === 'hollow') return;
 
   if (run.exit.reason === 'OOMKilled') logOomKill(sync.host, run, run.exit.at);
@@ -192,7 +192,7 @@ function shouldRestart({ spec, now }: PodSyncContext, container: Container, slot
   const code = slot.run?.exit?.code ?? 0;
   const kind = containerKindOf(spec, container);
   if (kind === 'ephemeral') return false;
-  if (slot.again) return true;
+  if (slot.mustRestart) return true;
   return (kind !== 'init' || code !== 0) && shouldRestartContainer(spec, container, code);
 }
 
@@ -271,7 +271,7 @@ function createAndStartContainer(
   delete slot.retryAt;
   slot.waiting = { reason: 'ContainerCreating' };
   slot.probes = {};
-  delete slot.again;
+  delete slot.mustRestart;
   delete slot.pulled;
   recordPodEvent(sync, { reason: 'Created', message: 'Container created', container });
 

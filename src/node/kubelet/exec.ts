@@ -260,7 +260,7 @@ export function attachToContainer(
 
   persistFileChanges(at, container, run, result.changes);
   const written = result.chunks.filter(({ isNotice }) => !isNotice);
-  updateTask(run, { asked: [...(run.asked ?? []), ...chunksToLines(written)] });
+  updateTask(run, { pendingLogLines: [...(run.pendingLogLines ?? []), ...chunksToLines(written)] });
   if (result.ending) {
     const { code } = result.ending;
     recordTaskExit(run, { at: result.ending.at, code, reason: code === 0 ? 'Completed' : 'Error' });

@@ -93,7 +93,9 @@ function listenerOf(sync: PodSyncContext, port: number, at: number, isLoopback =
       if ((run.memory !== undefined || program.counts) && !isImagined)
         updateTask(run, { served: (run.served ?? 0) + 1 });
       if (response.logs && !isImagined)
-        updateTask(run, { asked: [...(run.asked ?? []), ...response.logs.map((line) => ({ at, ...line }))] });
+        updateTask(run, {
+          pendingLogLines: [...(run.pendingLogLines ?? []), ...response.logs.map((line) => ({ at, ...line }))],
+        });
       if (response.changes && !isImagined) persistFileChanges(sync, container, run, response.changes);
       if (!isImagined) for (const append of appends) appendToFile(sync, container, run, append);
       return response;

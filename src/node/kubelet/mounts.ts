@@ -42,13 +42,15 @@ const pathOn = (directory: string, inside: string): string =>
 export function readMountedFile(
   sync: PodSyncContext,
   container: Container,
-  { fixed }: ContainerRun,
+  { subPathFiles }: ContainerRun,
   path: string,
 ): string | undefined {
   const place = resolveVolumeLocation(sync, container, path);
   if (!place) return undefined;
   if (isConfigVolume(place.volume))
-    return fixed && isSubPathMount(place) ? fixed[path] : readConfigVolumeFile(sync, place.volume, place.inside);
+    return subPathFiles && isSubPathMount(place)
+      ? subPathFiles[path]
+      : readConfigVolumeFile(sync, place.volume, place.inside);
   const directory = hostDirectory(sync, place.volume);
   return directory === undefined ? undefined : readFile(sync.host, pathOn(directory, place.inside));
 }
@@ -75,7 +77,7 @@ export function snapshotSubPathFiles(sync: PodSyncContext, container: Container)
 }
 
 /** The paths of the files that `readMountedFile` can read. That of a host's explicit directory ends with a slash. */
-export function mountedPaths(sync: PodSyncContext, container: Container, { fixed }: ContainerRun): string[] {
+export function mountedPaths(sync: PodSyncContext, container: Container, { subPathFiles }: ContainerRun): string[] {
   const paths = mountsIn(sync, container).flatMap(({ volume }) => {
     if (isConfigVolume(volume))
       return listConfigVolumePaths(sync, volume).flatMap((inside) =>
@@ -88,7 +90,7 @@ export function mountedPaths(sync: PodSyncContext, container: Container, { fixed
       return containerPathsOf(sync, container, volume.name, path.slice(directory.length + 1) + suffix);
     });
   });
-  return fixed ? [...new Set([...paths, ...Object.keys(fixed)])] : paths;
+  return subPathFiles ? [...new Set([...paths, ...Object.keys(subPathFiles)])] : paths;
 }
 
 /** The name of a volume's timestamped data directory, such as `..2026_11_21_01_00_00.1234567`. */

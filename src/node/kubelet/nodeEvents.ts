@@ -50,8 +50,8 @@ export function recordNodeStatusEvents(
 ): void {
   if (host.runtime === 'hollow') return;
   const started = host.units.kubelet?.since;
-  const isNew = started !== undefined && host.toldStart !== undefined && host.toldStart !== started;
-  if (started !== undefined) host.toldStart = started;
+  const isNew = started !== undefined && host.reportedStart !== undefined && host.reportedStart !== started;
+  if (started !== undefined) host.reportedStart = started;
   if (isNew) {
     recordNodeEvent(host, context, 'Starting', 'Starting kubelet.');
     for (const state of ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID'])
@@ -97,12 +97,12 @@ export function recordSchedulableEvent(
   context: ComponentContext,
 ): Instant | undefined {
   const isCordoned = spec.unschedulable === true;
-  if (host.runtime === 'hollow' || isCordoned === (host.toldCordon ?? false)) return undefined;
+  if (host.runtime === 'hollow' || isCordoned === (host.reportedUnschedulable ?? false)) return undefined;
   const passed =
     (context.now - (host.units.kubelet?.since ?? host.bootedAt) + statusUpdateIntervalMs - firstStatusUpdateMs) %
     statusUpdateIntervalMs;
   if (passed > 0) return context.now + statusUpdateIntervalMs - passed;
-  host.toldCordon = isCordoned;
+  host.reportedUnschedulable = isCordoned;
   recordStatusEvent(host, context, isCordoned ? 'NodeNotSchedulable' : 'NodeSchedulable');
   return undefined;
 }

@@ -22,7 +22,7 @@ import {
   slotOf,
 } from './podSyncContext.ts';
 import { resizePod } from './resize.ts';
-import { backfillRuntimeConfigs, buildSandboxConfig } from './runtimeConfig.ts';
+import { buildSandboxConfig } from './runtimeConfig.ts';
 import { findSandboxError } from './sandboxErrors.ts';
 import { schedulePendingExits, startPodTermination, stopContainerRun, stopSidecars } from './termination.ts';
 import { pickDuration } from './timing.ts';
@@ -47,7 +47,6 @@ export function advancePod(sync: PodSyncContext): void {
   }
 
   syncVolumesIfDue(sync);
-  backfillRuntimeConfigs(sync);
   for (const container of allContainers(sync.spec)) finalizeExitedRun(sync, container);
   if (record.stopping) schedulePendingExits(sync);
   else if (isPodFinished(sync)) {
@@ -138,7 +137,7 @@ function resetForNewSandbox(sync: PodSyncContext): void {
     });
   for (const container of spec.initContainers ?? []) {
     const slot = getOwn(record.containers, container.name);
-    if (slot?.run && containerKindOf(spec, container) === 'init') slot.again = true;
+    if (slot?.run && containerKindOf(spec, container) === 'init') slot.mustRestart = true;
   }
   // Memory-backed emptyDir volumes lose their contents.
   for (const volume of spec.volumes ?? [])
@@ -156,7 +155,7 @@ function applyRestartAllRule(sync: PodSyncContext): void {
     const slot = getOwn(record.containers, container.name);
     return (
       hasExited(slot, now) &&
-      !slot?.again &&
+      !slot?.mustRestart &&
       findRestartAction(container, slot?.run?.exit?.code ?? 0) === 'RestartAllContainers'
     );
   };
@@ -167,7 +166,7 @@ function applyRestartAllRule(sync: PodSyncContext): void {
     if (isRunning(slot, now))
       recordPodEvent(sync, { reason: 'Killing', message: `Stopping container ${container.name}`, container });
     stopContainerRun(sync, container, slot, 0);
-    slot.again = true;
+    slot.mustRestart = true;
     delete slot.backoff;
   }
 }
@@ -178,7 +177,7 @@ function advanceContainers(sync: PodSyncContext): void {
   for (const container of spec.initContainers ?? []) {
     const sidecar = containerKindOf(spec, container) === 'sidecar';
     const slot = slotOf(sync, container);
-    const isDone = (): boolean => !slot.again && hasExited(slot, now) && slot.run?.exit?.code === 0;
+    const isDone = (): boolean => !slot.mustRestart && hasExited(slot, now) && slot.run?.exit?.code === 0;
     if (!sidecar && isDone()) continue;
     advanceContainer(sync, container);
     if (sidecar ? !hasStarted(sync, container) : !isDone()) return;
@@ -207,7 +206,9 @@ export function isPodFinished(sync: PodSyncContext): boolean {
   if (record.failed) return true;
   const endedForGood = (container: Container): boolean => {
     const slot = getOwn(record.containers, container.name);
-    return hasExited(slot, now) && !slot?.again && !shouldRestartContainer(spec, container, slot?.run?.exit?.code ?? 0);
+    return (
+      hasExited(slot, now) && !slot?.mustRestart && !shouldRestartContainer(spec, container, slot?.run?.exit?.code ?? 0)
+    );
   };
   const initFailed = (spec.initContainers ?? []).some(
     (c) =>

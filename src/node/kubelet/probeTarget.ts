@@ -1,5 +1,5 @@
 // Decides whether a probe reaches the container's own program, from the address that the program listens on.
-import { parseIpAddress } from '#lib/formats/ip.ts';
+import { isLoopbackAddress, parseIpAddress } from '#lib/formats/ip.ts';
 import { parseHostsFile, readFile } from '#linux/host/index.ts';
 import type { ContainerProgram } from '../containers/index.ts';
 import type { PodSyncContext } from './podSyncContext.ts';
@@ -19,4 +19,4 @@ export function resolveProbeHost({ host, record }: PodSyncContext, name: string 
 
 /** A loopback address is the node's, so it reaches only a Pod on the host network. */
 export const isPodAddress = ({ record, spec }: PodSyncContext, address: string): boolean =>
-  address === record.sandbox?.ip || (spec.hostNetwork === true && (address.startsWith('127.') || address === '::1'));
+  address === record.sandbox?.ip || (spec.hostNetwork === true && isLoopbackAddress(address));

@@ -31,10 +31,10 @@ function buildProbeConnection(
 ): NetworkFlow {
   const { host, context, record } = sync;
   const { host: named, port }: TCPSocketAction = httpGet ?? tcpSocket ?? grpc!;
-  const asked = { ip: named || (record.sandbox?.ip ?? ''), port: resolveContainerPort(container, port) };
+  const destination = { ip: named || (record.sandbox?.ip ?? ''), port: resolveContainerPort(container, port) };
   const client = host.facts.address;
   const reach = context.network?.(undefined, client, nodeNameOf(host));
-  const found = (reach?.unseen ?? reach)?.connect(asked.ip, asked.port, at) ?? { outcome: 'refused' };
+  const found = (reach?.unseen ?? reach)?.connect(destination.ip, destination.port, at) ?? { outcome: 'refused' };
   const request = httpGet && buildHttpGetRequest(sync, container, httpGet, 'probe');
   const answer =
     request && found.outcome === 'open' ? found.listener.respond?.({ ...request, isImagined: true }) : undefined;
@@ -43,7 +43,7 @@ function buildProbeConnection(
     at,
     protocol: 'TCP',
     client,
-    asked,
+    destination,
     outcome: found.outcome,
     exchanges: request && answer ? [{ request: { ...request, headers }, answer }] : [],
   };

@@ -2,7 +2,7 @@
 
 import { shouldRestartContainer } from '#kubernetes/apis/core/pod/restartPolicy.ts';
 import type { Container, HTTPGetAction, Probe } from '#kubernetes/apis/types.ts';
-import { parseIpAddress } from '#lib/formats/ip.ts';
+import { isLoopbackAddress, parseIpAddress } from '#lib/formats/ip.ts';
 import { getOwn } from '#lib/json.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { NetworkClient, WebRequest } from '#lib/wire/index.ts';
@@ -265,7 +265,7 @@ export function runProbe(
     },
     catalogue: () => network.catalogue(),
     connect(ip, ...rest) {
-      isRemote ||= ip !== start.ip && !ip.startsWith('127.');
+      isRemote ||= ip !== start.ip && !isLoopbackAddress(ip);
       return network.connect(ip, ...rest);
     },
   };

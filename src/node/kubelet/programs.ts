@@ -98,9 +98,9 @@ export function buildProgramStart(
     ...(container.stdin ? { stdin: true } : {}),
     ...(container.tty ? { tty: true } : {}),
     ...memoryLimit(sync, container),
-    portsInUse: () => [...(run.taken ?? []), ...portsBefore(sync, container, run)],
+    portsInUse: () => [...(run.portsInUse ?? []), ...portsBefore(sync, container, run)],
     past: run.past,
-    ...(run.standings ? { standings: run.standings } : {}),
+    ...(run.apiStatuses ? { apiStatuses: run.apiStatuses } : {}),
     ...(run.api ? { api: run.api } : {}),
     ...(run.recurring ? { recurring: run.recurring } : {}),
     ...(run.memory === undefined ? {} : { memory: run.memory }),
@@ -307,15 +307,15 @@ export function prepareRun(
   };
   if (host.runtime === 'hollow') return { run, started: undefined };
 
-  const fixed = snapshotSubPathFiles(sync, container);
+  const subPathFiles = snapshotSubPathFiles(sync, container);
   const pid = nextPid(host, reservedPids.container);
   const user = containerUserOf(spec, container).uid;
-  run = { ...run, pid, ...(user ? { user } : {}), ...(fixed ? { fixed } : {}) };
+  run = { ...run, pid, ...(user ? { user } : {}), ...(subPathFiles ? { subPathFiles } : {}) };
 
   let started = predictFromStart(sync, container, run);
-  const taken = spec.hostNetwork && !isStartFailure(started) ? takenOnHost(sync, started) : [];
-  if (taken.length > 0) {
-    run = { ...run, taken };
+  const portsInUse = spec.hostNetwork && !isStartFailure(started) ? takenOnHost(sync, started) : [];
+  if (portsInUse.length > 0) {
+    run = { ...run, portsInUse };
     started = predictFromStart(sync, container, run);
   }
 

@@ -1,5 +1,7 @@
 // The container runtime's connection to an image registry, which depends on the node's resolver and firewall.
+
 import { isPublicAddress } from '#kubernetes/network/internet.ts';
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import { dialErrorMessages, type NetworkClient } from '#lib/wire/index.ts';
 import { type HostState, nodeNameOf, readFile } from '#linux/host/index.ts';
@@ -40,7 +42,7 @@ function findDnsServerError(client: RegistryClient, server: string): string | un
   const outcome = dial(client, server, 53, 'UDP');
   if (outcome === 'open') return undefined;
 
-  const source = server.startsWith('127.') ? '127.0.0.1' : host.facts.address;
+  const source = isLoopbackAddress(server) ? '127.0.0.1' : host.facts.address;
   const port = 32_768 + seededInt(28_232, 'port', source, now);
   return `read udp ${source}:${port}->${server}:53: ${outcome === 'refused' ? 'read: connection refused' : 'i/o timeout'}`;
 }

@@ -3,7 +3,6 @@ import { createHash } from 'node:crypto';
 import { parseQuantity } from '#kubernetes/apimachinery/quantity.ts';
 import { qosClass } from '#kubernetes/apis/core/pod/index.ts';
 import type { Container, Volume } from '#kubernetes/apis/types.ts';
-import { getOwn } from '#lib/json.ts';
 import {
   type ContainerConfig,
   type ContainerRun,
@@ -12,8 +11,7 @@ import {
   podLogDirectoryOf,
   type SandboxConfig,
 } from '#linux/host/index.ts';
-import { backfillConfig } from '../runtime/migrations.ts';
-import { allContainers, isSystemCritical, type PodSyncContext } from './podSyncContext.ts';
+import { isSystemCritical, type PodSyncContext } from './podSyncContext.ts';
 import { hostDirectory, isReadOnlyMount, toPathPrefix } from './volumePaths.ts';
 
 /** The systemd slice that contains all of the Pod's processes. */
@@ -152,14 +150,3 @@ export const buildContainerConfig = (sync: PodSyncContext, container: Container,
   mounts: mountsOf(sync, container),
   resources: resourcesOf(sync, container),
 });
-
-/** Fills in the CRI configs that are missing from clusters saved by older versions. */
-export function backfillRuntimeConfigs(sync: PodSyncContext): void {
-  const { record, spec, host } = sync;
-  if (host.runtime === 'hollow') return;
-  backfillConfig(record.sandbox, () => buildSandboxConfig(sync));
-  for (const container of allContainers(spec)) {
-    const slot = getOwn(record.containers, container.name);
-    if (slot) backfillConfig(slot.run, () => buildContainerConfig(sync, container, slot.restarts));
-  }
-}

@@ -41,9 +41,8 @@ export function readKubeletConfigFile(host: HostState): string {
   return (path && readFile(host, path)) ?? '';
 }
 
-/** The configuration loaded at startup. Falls back to the file, because older versions did not save it. */
-export const kubeletConfigOf = (host: HostState): KubeletConfig =>
-  configIn(host.kubeletConfig ?? readKubeletConfigFile(host));
+/** The configuration loaded at startup. */
+export const kubeletConfigOf = (host: HostState): KubeletConfig => configIn(host.kubeletConfig ?? '');
 
 /** Looks up a setting by its flag name, then by its configuration field. */
 export const getKubeletSetting = (host: HostState, flag: DeclaredFlag<'kubelet'>, field: keyof KubeletConfig): Json =>

@@ -81,7 +81,7 @@ function stateOf(
   const waits = slot.waiting.reason !== 'ContainerCreating' && slot.retryAt !== undefined && !sync.record.stopping;
 
   // Unless the restart policy is Always, the API server treats a terminated state as final.
-  const isReplaced = slot.again && run.stopping && sync.spec.restartPolicy !== 'Always' && !sync.record.stopping;
+  const isReplaced = slot.mustRestart && run.stopping && sync.spec.restartPolicy !== 'Always' && !sync.record.stopping;
   if (waits || isReplaced)
     return {
       state: { waiting: { message: slot.waiting.message, reason: slot.waiting.reason } },

@@ -60,11 +60,9 @@ function interpretConfig(file: TomlTable): ContainerdConfig {
 /** Parsed configurations by file contents, cached because they are read constantly and rarely change. */
 const configCache = new Map<string, ContainerdConfig>();
 
-/**
- * Returns the configuration as of containerd's last start. Hosts saved by older versions fall back to the current file.
- */
+/** Returns the configuration as of containerd's last start. */
 export function getContainerdConfig(host: HostState): ContainerdConfig {
-  const source = host.runtimeConfig ?? readFile(host, path) ?? '';
+  const source = host.runtimeConfig ?? '';
   let found = configCache.get(source);
   if (!found) {
     try {

@@ -202,7 +202,7 @@ class Containerd implements RuntimeService {
     const isRunning = stored.state === 'CONTAINER_RUNNING';
     if (isRunning) exitContainerRun(stored.run, now, sigkillExitCode);
     // If the kubelet has not yet observed the exit, it treats the container as running until its removal.
-    stored.run.removed = isRunning || !stored.run.kept ? 'running' : 'exited';
+    stored.run.removed = isRunning || !stored.run.areWritesCopied ? 'running' : 'exited';
     changed(stored.pod);
   }
 

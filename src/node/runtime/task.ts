@@ -5,15 +5,15 @@ import type { Instant } from '#lib/sim/index.ts';
 import type { ContainerRun } from '#linux/host/index.ts';
 
 type TaskField =
-  | 'asked'
+  | 'areWritesCopied'
   | 'asksNetwork'
   | 'children'
   | 'isClientLoop'
   | 'isClientScript'
-  | 'kept'
   | 'knownUntil'
   | 'log'
   | 'past'
+  | 'pendingLogLines'
   | 'provides'
   | 'served'
   | 'signal'

@@ -83,9 +83,9 @@ export interface RealCluster {
   /** The value of the marker on every object created for this attempt. */
   attempt: string;
   /** The cluster-scoped objects that the setup was to create. Namespaced objects are deleted with their namespace. */
-  made: readonly ClusterObjectRef[];
+  setupObjects: readonly ClusterObjectRef[];
   /** The cluster-scoped objects that the task tells the user to create, and that did not exist before. */
-  asked: readonly ClusterObjectRef[];
+  taskObjects: readonly ClusterObjectRef[];
   /** Undefined while the setup is running, or if it was interrupted. */
   isReady?: true;
 }

@@ -21,7 +21,7 @@ export const createCommandEnvironment = (cluster: () => Cluster): CommandEnviron
   isSandbox: () => cluster().state.isSandbox === true,
   setupImages: () => cluster().state.setupImages,
   isUntrusted: () => cluster().state.isUntrusted === true,
-  gather: () => cluster().catchUp(),
+  catchUp: () => cluster().catchUp(),
   probes: (host, from, until) => listProbeTraffic(cluster(), host, from, until),
   touch: (host) => cluster().touch(host),
   flushPath: (host, path) => cluster().flushPath(host, path),

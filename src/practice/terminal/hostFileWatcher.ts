@@ -19,7 +19,7 @@ function hasRelevantChange(before: Files, now: Files): boolean {
     const was = before[path];
     const is = now[path];
     if (was === is) return false;
-    return (!isUserPath(path) || was?.taken !== is?.taken) && !deepEqual(was, is);
+    return (!isUserPath(path) || was?.diskUsage !== is?.diskUsage) && !deepEqual(was, is);
   });
 }
 

@@ -3,6 +3,7 @@
 //   etcdRunning, etcdStopped  (efcc021) etcd after its manifest was moved away and back, or only away
 //   attach                    (1e06b5f) a shell that was attached to, and an nginx whose ConfigMap has changed
 //   dns                       (5f56a5ef3^) a script that has looked up two names, and prints the results after a sleep
+// oldNames.json.br has a sandbox of 3.0.0, with the fields that the step to format 17 renames.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,9 +16,9 @@ import { extractArchive } from './savedData.ts';
 import { openSaved } from './upgrades.ts';
 
 /** Returns a function that runs a script in the sandbox, and saves it. */
-function openSandbox(name: string): (script: string) => string {
+function openSandbox(name: string, archive = 'oldShapes'): (script: string) => string {
   const root = mkdtempSync(join(tmpdir(), 'shapes-'));
-  extractArchive('../oldShapes.json.br', root);
+  extractArchive(`../${archive}.json.br`, root);
   const home = join(root, name);
   const clock = JSON.parse(readFileSync(join(home, 'cluster.json'), 'utf8').split('\n')[1] ?? '');
   vi.useFakeTimers({ toFake: ['Date'], now: clock.wall + 1000 });
@@ -99,4 +100,39 @@ it('does not count a task that was created in advance as opened, and can open it
     '5: 100',
     '17: 100',
   ]);
+});
+
+it('continues as 3.0.0 does with its pending log lines, mounts, Service rules, large files and replayed inputs', () => {
+  const script = `kubectl logs deploy/web | grep -c 'GET /marker'
+kubectl exec mounted -- sh -c 'cat /a; echo; wget -qO- web | grep -c nginx'
+ssh node01 du -h /opt/big
+sleep 600; kubectl logs script
+kubectl get pod first mounted script --no-headers | awk '{print $1, $3, $4}'
+kubectl get events --field-selector involvedObject.name=node01 -o custom-columns=:reason,:count --no-headers | grep -e Starting -e Schedulable | xargs`;
+
+  expect(openSandbox('names', 'oldNames')(script)).toBe(`2
+old
+6
+100M\t/opt/big
+6 wget: can't connect to remote host (10.244.9.9): No route to host 1
+first Running 0
+mounted Running 0
+script Running 0
+NodeNotSchedulable 1
+`);
+});
+
+it('adds what the programs of the first release have loaded at their start', () => {
+  const { store } = openSaved('0.1.0-format-2.json.br', 'lab');
+  const { hosts } = store.withCluster(({ state }) => state);
+  const runs = hosts
+    .flatMap(({ pods }) => Object.values(pods))
+    .flatMap(({ containers }) => Object.values(containers).flatMap(({ run }) => run ?? []));
+
+  expect(runs.filter(({ config }) => config).length).toBe(runs.length);
+  expect(hosts[1]).toMatchObject({
+    kubeletConfig: expect.stringContaining('staticPodPath'),
+    runtimeConfig: expect.stringContaining('SystemdCgroup'),
+    units: { kubelet: { definition: { restart: 'always' } } },
+  });
 });

@@ -135,7 +135,7 @@ function older({
   packages: __,
   journal: ___,
   reloadedAt: ____,
-  toldStart: _____,
+  reportedStart: _____,
   ...machine
 }: HostState): HostState {
   const kept = Object.entries(files).filter(([path]) => !path.includes('/systemd/') && path !== '/etc/fstab');

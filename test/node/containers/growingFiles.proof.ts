@@ -66,7 +66,7 @@ it('replays the lines that a sidecar has printed in one step', () => {
   const { readLog, readReplayState } = startPod(count, follow);
   const [early, late] = [10, 120].map((seconds) => {
     readLog(seconds);
-    return readReplayState().heard!.order.length;
+    return readReplayState().inputs!.order.length;
   });
   expect(late).toBe(early);
 });

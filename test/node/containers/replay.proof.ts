@@ -15,7 +15,7 @@ import { createFakeDnsServer } from './fakeDnsServer.ts';
 const at = Date.parse('2026-11-21T01:00:00Z');
 const memory = {
   total: 4_000_000,
-  taken: 1_000_000,
+  used: 1_000_000,
   free: 2_000_000,
   shared: 0,
   cached: 1_000_000,

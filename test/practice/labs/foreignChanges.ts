@@ -52,7 +52,7 @@ function objectsOutsideNamespaces({ client }: LabCluster, namespaces: ReadonlySe
  * the lab.
  */
 export async function findModifiedObjects(lab: Lab): Promise<string[]> {
-  const { made } = dryRunLab(lab, initialClusterState(lab.profile));
+  const { setupObjects: made } = dryRunLab(lab, initialClusterState(lab.profile));
   const namespaces = new Set(namespacesIn(made));
   const cluster = new Cluster(prepareLabCached(lab).state, false);
   const before = objectsOutsideNamespaces(createLabWorld(cluster), namespaces);

@@ -65,7 +65,7 @@ function startLab({ values: _, ...lab }: Lab): { setupMs: number; grade(script: 
       cluster.advance(cluster.now + 10_000);
       runScript(cluster, script);
       const own = serve(cluster);
-      const world = realWorld(own, own.transport, () => labs.opened().made);
+      const world = realWorld(own, own.transport, () => labs.opened().setupObjects);
       const readUserFile = (path: string) => readFile(cluster.state.base, `${candidateHome}/${path}`);
       return gradeOnRealCluster(lab, world, before, readUserFile, () => {});
     },

@@ -25,13 +25,13 @@ function stopOnRealCluster({ keep, ...target }: StopOptions): void {
   if (!keep && !confirmDiscard(session)) return;
 
   const server = keep ? undefined : openServerOfLab(labs, target);
-  const { lab, made } = labs.opened();
+  const { lab, setupObjects } = labs.opened();
   if (server) {
     const remaining = withKubectlErrors(() => labs.remove(server, (text) => writeOut(`${text}\n`)));
     writeOut(`Stopped ${lab} and deleted the resources that it created.\n${formatUserCreatedResources(remaining)}`);
   } else {
     labs.forget();
-    writeOut(`Stopped ${lab}. ${formatKeptResources(made)}`);
+    writeOut(`Stopped ${lab}. ${formatKeptResources(setupObjects)}`);
   }
 }
 

@@ -12,7 +12,7 @@ import { formatCount } from '../../ui/text/inlineText.ts';
 import { wrapText } from '../../ui/text/textStyle.ts';
 import type { OutputStyle } from './outputStyle.ts';
 
-type Objects = RealLabPlan['made'];
+type Objects = RealLabPlan['setupObjects'];
 
 /** Example: `deployment press, service gate`. */
 const formatObjectList = (objects: Objects): string => objects.map(formatObjectName).join(', ');
@@ -30,7 +30,7 @@ function formatCreatedObjects(made: Objects): string[] {
 
 /** Describes the target cluster and every change that the lab would make to it. */
 export function formatRealClusterPlan(
-  { lab, made, asked, images, version, nodes, user, groups }: RealLabPlan,
+  { lab, setupObjects: made, taskObjects, images, version, nodes, user, groups }: RealLabPlan,
   { kubeconfig, context, server, isUnverified }: RealServer,
   { theme }: OutputStyle,
 ): string {
@@ -48,8 +48,8 @@ export function formatRealClusterPlan(
     'The following resources will be created. Existing resources will not be changed.',
     ...formatCreatedObjects(made).map((line) => `  ${line}`),
     ...(images.length > 0 ? [`Images to pull: ${images.join(', ')}.`] : []),
-    ...(asked.length > 0
-      ? [`The task also requires you to create these cluster-scoped resources: ${formatObjectList(asked)}.`]
+    ...(taskObjects.length > 0
+      ? [`The task also requires you to create these cluster-scoped resources: ${formatObjectList(taskObjects)}.`]
       : []),
     '`cka-lab stop` deletes the resources that the lab created, including everything in its namespaces.',
   ];

@@ -29,8 +29,10 @@ function convertInput(input: unknown): unknown {
   return { status: 200, body: JSON.stringify([{ status: 'NOERROR', answers }]) };
 }
 
+type LogLines = ContainerRun['pendingLogLines'];
+
 /** `said` is the output of attached sessions, in chunks, and `read` has the files that a server has read. */
-function convertRun(run: ContainerRun & { said?: ContainerRun['asked']; read?: Record<string, string> }): void {
+function convertRun(run: ContainerRun & { said?: LogLines; asked?: LogLines; read?: Record<string, string> }): void {
   const { said, read, asked = [], startedAt } = run;
   const lines = said?.flatMap((chunk) =>
     chunk.text

@@ -3,6 +3,12 @@
 
 import { upgradeProgressToFormat17 } from '#practice/progress/index.ts';
 import type { Migration } from '../savedKinds.ts';
+import { renameClusterFields } from './fieldNames.ts';
+import { addLoadedSettings } from './loadedSettings.ts';
 
 /** In the order in which they run. */
-export const listMigrationsToFormat17 = (): readonly Migration[] => [{ progress: upgradeProgressToFormat17 }];
+export const listMigrationsToFormat17 = (): readonly Migration[] => [
+  { progress: upgradeProgressToFormat17 },
+  renameClusterFields,
+  addLoadedSettings,
+];

@@ -50,8 +50,8 @@ export class Backtracker {
         return this.fits(tree, at) ? then(at + 1) : undefined;
       case 'edge':
         return this.isAt(tree.of, at) ? then(at) : undefined;
-      case 'again':
-        return this.again(tree.number, at, then);
+      case 'backreference':
+        return this.matchBackreference(tree.number, at, then);
       case 'group':
         return this.group(tree, at, then);
       case 'sequence':
@@ -106,7 +106,7 @@ export class Backtracker {
     }
   }
 
-  private again(number: number, at: number, then: Continuation): number | undefined {
+  private matchBackreference(number: number, at: number, then: Continuation): number | undefined {
     const group = this.groups[number];
     if (!group) return undefined;
     const wanted = this.text.slice(group.from, group.to);

@@ -27,7 +27,7 @@ function firstSetOf(tree: RegexNode, next: readonly CodePointRange[]): readonly 
       return tree.of === '$' || tree.of === "'" ? [] : next;
     case 'look':
       return next;
-    case 'again':
+    case 'backreference':
       return [[0, maxCodePoint]];
     case 'group':
       return firstSetOf(tree.body, next);
@@ -83,7 +83,7 @@ export function analyzeRegexCost(whole: RegexNode): RegexCost {
     else visit(tree.body, next, rounds);
   };
   const visit: Visitor<RegexNode> = (tree, next, rounds) => {
-    if (tree.type === 'again') cost.hasReference = true;
+    if (tree.type === 'backreference') cost.hasReference = true;
     else if (tree.type === 'group') visit(tree.body, next, rounds);
     else if (tree.type === 'choice') visitChoice(tree, next, rounds);
     else if (tree.type === 'repeat') visitRepeat(tree, next, rounds);

@@ -16,7 +16,7 @@ export type RegexNode =
    */
   | { type: 'edge'; of: '^' | '$' | '`' | "'" | '<' | '>' | 'b' | 'B' | 'before' | 'behind' }
   | { type: 'group'; number: number; body: RegexNode }
-  | { type: 'again'; number: number }
+  | { type: 'backreference'; number: number }
   /** A lazy repetition matches as little as possible. */
   | { type: 'repeat'; body: RegexNode; least: number; most: number; isLazy?: boolean }
   | { type: 'look'; isBehind: boolean; negated: boolean; body: RegexNode }
@@ -166,7 +166,7 @@ class PosixRegexParser {
     this.at += 1;
     if (/[1-9]/.test(char)) {
       if (!this.closed.has(Number(char))) throw new PatternError('Invalid back reference');
-      return { type: 'again', number: Number(char) };
+      return { type: 'backreference', number: Number(char) };
     }
     if (edges.has(char)) return { type: 'edge', of: char as '<' };
     if (char === 'y' && this.grammar.orphan === 'literal') return { type: 'edge', of: 'b' };

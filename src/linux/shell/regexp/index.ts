@@ -101,7 +101,7 @@ function sourceOf(tree: RegexNode, dialect: Dialect, multiline: boolean): string
       return dialect.set(tree.ranges, tree.negated);
     case 'edge':
       return (multiline ? dialect.multiline[tree.of] : undefined) ?? (dialect.edges[tree.of] as string);
-    case 'again':
+    case 'backreference':
       return `\\${tree.number}`;
     case 'look':
       return `(?${tree.isBehind ? '<' : ''}${tree.negated ? '!' : '='}${source(tree.body)})`;

@@ -147,7 +147,7 @@ export class PerlRegexParser {
     if (char === undefined) throw new PatternError('\\ at end of pattern');
 
     this.at += 1;
-    if (/[1-9]/.test(char)) return { type: 'again', number: Number(char) };
+    if (/[1-9]/.test(char)) return { type: 'backreference', number: Number(char) };
 
     const known = shorthands[char.toLowerCase()];
     if (known) return { ...known, negated: char !== char.toLowerCase() };

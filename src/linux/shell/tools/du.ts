@@ -31,8 +31,8 @@ interface MeasureOptions {
  */
 function measureTree(call: CommandCall, path: string, shown: string, options: MeasureOptions, depth = 0): UsageEntry[] {
   const { files } = call.shell.machine;
-  const { size: length = 0, taken, directory = false } = files.stat(path, false) ?? {};
-  const size = options.isWhole ? Math.ceil((taken ?? length) / 4096) * 4096 : length;
+  const { size: length = 0, diskUsage, directory = false } = files.stat(path, false) ?? {};
+  const size = options.isWhole ? Math.ceil((diskUsage ?? length) / 4096) * 4096 : length;
   const isClosed = directory && !files.allows(path, 'r');
   if (isClosed) printToolError(call, `cannot read directory '${shown}': Permission denied`);
 

@@ -74,7 +74,7 @@ export interface LsEntry {
 }
 
 /** Returns the disk usage in 1 KiB blocks, rounded up to 4 KiB. */
-const blocksOf = ({ info }: LsEntry): number => Math.ceil((info.taken ?? info.size) / 4096) * 4;
+const blocksOf = ({ info }: LsEntry): number => Math.ceil((info.diskUsage ?? info.size) / 4096) * 4;
 
 /** Lays out names in as many columns as fit, filling down or, with `isAcross`, across. */
 function formatInColumns(names: readonly string[], width: number, isAcross = false): string {

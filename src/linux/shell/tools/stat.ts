@@ -16,7 +16,7 @@ const formatTimestamp = ({ info }: LsEntry): string =>
   `${new Date(info.at).toISOString().replace('T', ' ').slice(0, 23)}000000 +0000`;
 const seconds = ({ info }: LsEntry): string => String(Math.floor(info.at / 1000));
 const blocks = ({ info }: LsEntry): string =>
-  String(info.link !== undefined || info.special ? 0 : Math.ceil((info.taken ?? info.size) / 4096) * 8);
+  String(info.link !== undefined || info.special ? 0 : Math.ceil((info.diskUsage ?? info.size) / 4096) * 8);
 
 type Field = (entry: LsEntry, call: CommandCall) => string;
 

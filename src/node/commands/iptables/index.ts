@@ -41,7 +41,7 @@ function tablesOf({ shell }: CommandCall): Readonly<Record<string, IptablesTable
   const machine = machineOf({ shell });
   const { host, environment } = machine;
   // The counters include what the Pods have sent until now.
-  if (host.kernel?.filter) environment.gather();
+  if (host.kernel?.filter) environment.catchUp();
   const programmed =
     proxyModeOn(machine) === 'iptables' ? environment.network().serviceRules(host.name, machine.now()) : [];
   const portals = programmed.map((portal) => ({

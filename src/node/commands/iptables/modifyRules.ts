@@ -202,7 +202,7 @@ export function applyFilterChange(
   const { kernel } = host;
   if (!kernel) return 1;
 
-  environment.gather();
+  environment.catchUp();
   const filter = structuredClone(kernel.filter ?? emptyFilter());
   try {
     new FilterTableEditor(filter, table).run(verb, words);
@@ -242,10 +242,15 @@ export function clear(
     call.err.push('iptables: No chain/target/match by that name.\n');
     return 1;
   }
-  if (verb !== '-F' || name !== 'nat' || !host.portals || (chain !== undefined && !serviceChains.includes(chain)))
+  if (
+    verb !== '-F' ||
+    name !== 'nat' ||
+    !host.staleServiceRules ||
+    (chain !== undefined && !serviceChains.includes(chain))
+  )
     return 0;
-  environment.gather();
-  host.portals = [];
+  environment.catchUp();
+  host.staleServiceRules = [];
   environment.touch(host.name);
   return 0;
 }

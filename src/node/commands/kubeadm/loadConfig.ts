@@ -1,7 +1,7 @@
 // Loads a kubeadm command's configuration from its file or flags, and fills in defaults from the host.
 
 import { CobraError, type ParsedFlags } from '#clients/cobra/index.ts';
-import { parseIpAddress } from '#lib/formats/ip.ts';
+import { isLoopbackAddress, parseIpAddress } from '#lib/formats/ip.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { goQuote } from '#lib/go/goFormat.ts';
 import type { Json } from '#lib/json.ts';
@@ -65,7 +65,7 @@ function defaultApiEndpoint(call: CommandCall, { advertiseAddress, bindPort }: K
     throw new CobraError(
       `couldn't use "${advertiseAddress}" as "apiserver-advertise-address", must be ipv4 or ipv6 address`,
     );
-  if (/^127\.|^::1$/.test(advertiseAddress)) throw new CobraError('unable to select an IP from lo network interface');
+  if (isLoopbackAddress(advertiseAddress)) throw new CobraError('unable to select an IP from lo network interface');
   const isOpen = !advertiseAddress || /^0\.0\.0\.0$|^::$/.test(advertiseAddress);
   return { advertiseAddress: isOpen ? machineOf(call).host.facts.address : advertiseAddress, bindPort };
 }

@@ -12,7 +12,7 @@ const proxyConfigOn = ({ pods }: HostState): DeclaredConfig<'kube-proxy'> | unde
     .findLast(Boolean);
 
 export function proxyModeOn({ host, environment }: HostMachine): string {
-  environment.gather();
+  environment.catchUp();
   return proxyConfigOn(host)?.mode || 'iptables';
 }
 

@@ -38,14 +38,14 @@ const proxyBehavior: ProxyBehavior = {
 const plainPath = /^\/[\w./-]*$/;
 
 /** Returns the reason to reject an Ingress, or undefined if it is valid. */
-function validateIngress({ metadata, spec }: Json, { taken }: IngressControllerState): string | undefined {
+function validateIngress({ metadata, spec }: Json, { pathOwners }: IngressControllerState): string | undefined {
   const key = `${metadata.namespace}/${metadata.name}`;
   if (metadata.annotations?.['nginx.ingress.kubernetes.io/canary'] === 'true') return undefined;
   for (const { host = '_', http } of spec.rules ?? []) {
     for (const { path = '/', pathType } of http?.paths ?? []) {
       if (pathType !== 'ImplementationSpecific' && !plainPath.test(path))
         return `ingress contains invalid paths: path ${path} cannot be used with pathType ${pathType}`;
-      const owner = taken[`${host || '_'} ${path}`];
+      const owner = pathOwners[`${host || '_'} ${path}`];
       if (owner !== undefined && owner !== key)
         return `host "${host || '_'}" and path "${path}" is already defined in ingress ${owner}`;
     }
@@ -102,7 +102,7 @@ function buildStartupLog({ at, image }: ContainerStartContext): string[] {
   ];
 }
 
-const unsyncedState: IngressControllerState = { proxy: { servers: [] }, fakeCertificate: '', seen: {}, taken: {} };
+const unsyncedState: IngressControllerState = { proxy: { servers: [] }, fakeCertificate: '', seen: {}, pathOwners: {} };
 
 /** The ports of the embedded nginx and of the admission webhook. */
 const servedPorts = [80, 443, 8443];

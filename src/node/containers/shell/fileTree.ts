@@ -310,7 +310,7 @@ export class ContainerFileTree {
         // The size of a tmpfs directory grows with its number of entries.
         return isInMemory ? 40 + 20 * entries() : directory ? 4096 : (found.size ?? byteLength(text ?? ''));
       },
-      ...(isInMemory ? { taken: 0 } : {}),
+      ...(isInMemory ? { diskUsage: 0 } : {}),
       storedText: found.size === undefined ? undefined : text,
       at: at ?? this.since,
     };

@@ -1,5 +1,6 @@
 // The network environment of shell commands in a container.
 
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { CapturedExchange } from '#linux/host/index.ts';
 import { type CaptureHandle, lookUpAddress, type NetworkEnvironment, toConnectResult } from '#linux/shell/index.ts';
@@ -15,13 +16,13 @@ function startCapture(
   { until, heard }: NonNullable<ContainerWorld['start']['wire']>,
 ): CaptureHandle {
   world.inputKnownUntil = until;
-  const due = ({ talk: { at, again = 0 } }: CapturedExchange): Instant => at + again;
+  const due = ({ flow: { at, retransmittedAfter = 0 } }: CapturedExchange): Instant => at + retransmittedAfter;
   let seen = world.clock;
   return {
     take() {
       const from = seen;
       seen = world.clock;
-      return { heard: heard().filter((each) => due(each) > from && due(each) <= seen), missed: 0 };
+      return { exchanges: heard().filter((each) => due(each) > from && due(each) <= seen), missed: 0 };
     },
     wait(next) {
       const at = Math.min(
@@ -61,7 +62,7 @@ export const createContainerNetworkEnvironment = (world: ContainerWorld): Networ
     // The container itself and its host are always reachable.
     const isNear =
       address === world.start.ip ||
-      address.startsWith('127.') ||
+      isLoopbackAddress(address) ||
       world.start.routes?.().some(({ via }) => via === address);
     if (!isNear && !world.network()?.respondsToPing(address, world.clock, echo)) return { outcome: 'silence' };
     return { outcome: 'answer', ttl: isNear ? 64 : 62 };

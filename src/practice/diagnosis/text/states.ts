@@ -249,7 +249,7 @@ function describeRelease(view: GradedState, difference: ReleaseDifference, subje
 /** systemd does not notice a drop-in in a directory that it has not read yet. */
 export const needsReload = (host: HostState, unit: string): boolean =>
   hasChangedOnDisk(host, unit) ||
-  !deepEqual(readUnitDefinition(host, unit), readUnitDefinition(host, unit, host.dropInFolders));
+  !deepEqual(readUnitDefinition(host, unit), readUnitDefinition(host, unit, host.dropInDirectories));
 
 function describeRestart({ state }: GradedState, { method, host, subject: id }: Restart, subject: Phrase): Phrase {
   const machine = findHost(state, host);

@@ -117,7 +117,7 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
   let status: number | undefined;
   let isExternal = false;
   cluster.catchUp();
-  delete state.overheard;
+  delete state.trafficLog;
   observeTraffic(state, { isComplete: true });
 
   const serve = server.request.bind(server);
@@ -148,8 +148,8 @@ export function traceCommand(cluster: Cluster, command: UserCommand): CommandTra
     if (!(error instanceof EndlessWait)) throw error;
   }
 
-  const flows = cluster.state.overheard?.talks ?? [];
-  delete state.overheard;
+  const flows = cluster.state.trafficLog?.flows ?? [];
+  delete state.trafficLog;
   return {
     host: host === workHostOf(state).name ? 'base' : host,
     command: line,

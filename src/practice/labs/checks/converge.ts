@@ -46,10 +46,10 @@ function* pollConditions(spec: ConvergeSpec, world: LabCluster): CheckPolls {
     });
   const last = world.now + within * 1000;
   let seen = observe();
-  for (; !seen.passes && world.now < last; seen = observe()) yield { ...seen, again: world.now + pollIntervalMs };
+  for (; !seen.passes && world.now < last; seen = observe()) yield { ...seen, nextPollAt: world.now + pollIntervalMs };
 
   const end = world.now + hold * 1000;
-  for (; seen.passes && world.now < end; seen = observe()) yield { ...seen, again: world.now + pollIntervalMs };
+  for (; seen.passes && world.now < end; seen = observe()) yield { ...seen, nextPollAt: world.now + pollIntervalMs };
   return seen.describe();
 }
 

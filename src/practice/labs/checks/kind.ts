@@ -100,7 +100,7 @@ export interface CheckObservation {
 }
 
 /** Yields each observation with the time at which to poll again, and returns the check's findings. */
-export type CheckPolls = Generator<CheckObservation & { again: Instant }, readonly Finding[], void>;
+export type CheckPolls = Generator<CheckObservation & { nextPollAt: Instant }, readonly Finding[], void>;
 
 /** How a check observes a cluster while time passes. */
 export interface CheckPolling<Spec extends CheckSpec = CheckSpec> {

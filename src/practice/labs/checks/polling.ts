@@ -38,7 +38,7 @@ export function pollTogether<Spec>(
       const { done, value } = recordInputs(logs?.get(spec), () => polls.next());
       const isOver = done || (hasSettled && !value.passes);
       if (isOver) found.set(spec, done ? value : value.describe());
-      else times.push(value.again);
+      else times.push(value.nextPollAt);
       return !isOver;
     });
     if (times.length > 0) world.advance(Math.min(...times));

@@ -65,7 +65,7 @@ function* pollAfterReboot(spec: RebootSpec, copy: LabCluster, original: LabClust
         ...(passesBeforeReboot ? { slip: 'reboot' } : {}),
       }));
     }
-    yield { ...seen, again: copy.now + pollIntervalMs };
+    yield { ...seen, nextPollAt: copy.now + pollIntervalMs };
   }
 }
 

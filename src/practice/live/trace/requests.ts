@@ -57,7 +57,7 @@ interface ServiceTarget {
 
 function findServiceTarget(
   { services, hostNames }: ClusterLookup,
-  { asked: { ip, port }, protocol }: NetworkFlow,
+  { destination: { ip, port }, protocol }: NetworkFlow,
 ): ServiceTarget | undefined {
   for (const service of services) {
     const { clusterIP, externalIPs = [], ports = [] } = service.spec;
@@ -87,7 +87,7 @@ function summarizeExchange(exchange: FlowExchange | undefined): { said: string; 
 }
 
 function classifyRequest(
-  { stoppedBy, outcome, asked, protocol }: NetworkFlow,
+  { stoppedBy, outcome, destination: asked, protocol }: NetworkFlow,
   service: ServiceTarget | undefined,
   server: KubeObject | undefined,
 ): string {
@@ -105,7 +105,7 @@ function toTracedRequest(lookup: ClusterLookup, flow: NetworkFlow): TracedReques
     return pod ? abbreviateObjectName(pod) : (lookup.hostNames.get(ip) ?? ip);
   };
   const service = findServiceTarget(lookup, flow);
-  const to = flow.server ?? (service ? undefined : flow.asked);
+  const to = flow.server ?? (service ? undefined : flow.destination);
   const from = lookup.pods.get(flow.client);
   const server = to && lookup.pods.get(to.ip);
   const policies = [
@@ -116,7 +116,7 @@ function toTracedRequest(lookup: ClusterLookup, flow: NetworkFlow): TracedReques
   const protocol = flow.protocol.toLowerCase() as 'tcp' | 'udp';
   return {
     client: nameOf(flow.client),
-    asked: `${service ? `${service.service.metadata.name}.${service.service.metadata.namespace}` : nameOf(flow.asked.ip)}${flow.asked.port > 0 ? `:${flow.asked.port}` : ''}`,
+    asked: `${service ? `${service.service.metadata.name}.${service.service.metadata.namespace}` : nameOf(flow.destination.ip)}${flow.destination.port > 0 ? `:${flow.destination.port}` : ''}`,
     server: to && `${nameOf(to.ip)}${to.port > 0 ? `:${to.port}` : ''}`,
     rule: service && serviceChainNamesOf({ name: service.port, protocol }).service,
     policies: policies.map(({ metadata }) => metadata.name),
@@ -128,14 +128,14 @@ function toTracedRequest(lookup: ClusterLookup, flow: NetworkFlow): TracedReques
 }
 
 /** Detects kubelet probes, which are hidden because they recur every few seconds and involve no other component. */
-const isProbe = ({ hostNames }: ClusterLookup, { client, asked, server }: NetworkFlow): boolean =>
+const isProbe = ({ hostNames }: ClusterLookup, { client, destination: asked, server }: NetworkFlow): boolean =>
   hostNames.has(client) && server === undefined && !hostNames.has(asked.ip);
 
 export function listTracedRequests(cluster: Cluster): TracedRequest[] {
-  const { talks = [] } = cluster.state.overheard ?? {};
-  if (talks.length === 0) return [];
+  const { flows = [] } = cluster.state.trafficLog ?? {};
+  if (flows.length === 0) return [];
   const lookup = buildLookup(cluster);
-  return talks
+  return flows
     .filter((flow) => !isProbe(lookup, flow))
     .sort((a, b) => a.at - b.at)
     .map((flow) => toTracedRequest(lookup, flow));

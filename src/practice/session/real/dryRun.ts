@@ -9,9 +9,9 @@ import { SessionError } from '../sessionStore.ts';
 import { namespacesIn, RealClusterGuard } from './guard.ts';
 
 export interface LabDryRun {
-  made: readonly ClusterObjectRef[];
+  setupObjects: readonly ClusterObjectRef[];
   /** The cluster-scoped objects that the task requires the user to create. */
-  asked: readonly ClusterObjectRef[];
+  taskObjects: readonly ClusterObjectRef[];
   /** The images that the setup's Pods would pull. */
   images: readonly string[];
 }
@@ -38,8 +38,8 @@ export function dryRunLab(lab: Lab, initialState: ClusterState): LabDryRun {
   );
   writeFilesToBase(cluster.state.base, givenFilesOf(lab));
   return {
-    made: [...fence.created],
-    asked: findObjectsCreatedBy(lab.solution, world),
+    setupObjects: [...fence.created],
+    taskObjects: findObjectsCreatedBy(lab.solution, world),
     images: [...new Set(images)].sort(),
   };
 }

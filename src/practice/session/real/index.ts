@@ -78,7 +78,11 @@ export class RealLabs {
   }
 
   /** Sets up the planned lab. If setup fails partway, the created objects are deleted. */
-  prepare({ lab, values, made, asked, uid }: RealLabPlan, server: RealServer, report: ReportProgress): void {
+  prepare(
+    { lab, values, setupObjects, taskObjects, uid }: RealLabPlan,
+    server: RealServer,
+    report: ReportProgress,
+  ): void {
     const now = this.store.now();
     const real: RealCluster = {
       kubeconfig: server.kubeconfig,
@@ -86,8 +90,8 @@ export class RealLabs {
       server: server.server,
       uid,
       attempt: `${lab.id.slice(0, 40)}.${now.toString(36)}`,
-      made: made.filter(({ namespace }) => namespace === undefined),
-      asked,
+      setupObjects: setupObjects.filter(({ namespace }) => namespace === undefined),
+      taskObjects,
     };
     // Saved before any object is created, so that `cka-lab stop` can clean up after an interrupted setup.
     this.store.changeProgress((draft) => {
@@ -139,14 +143,14 @@ export class RealLabs {
   graded(server: RealServer, report: ReportProgress): (lab: Lab, opened: Opened) => LabScore {
     const readOnly = readOnlyTransport(server.transport);
     return (lab, { before }) => {
-      const { isReady, made } = this.recognize(clientOf(readOnly), server);
+      const { isReady, setupObjects } = this.recognize(clientOf(readOnly), server);
       if (!isReady)
         throw new SessionError(`The setup of ${lab.id} was interrupted. Run \`cka-lab stop\` to delete its resources.`);
 
       return requireResponses(readOnly, (transport) =>
         gradeOnRealCluster(
           lab,
-          realWorld(server, transport, () => made),
+          realWorld(server, transport, () => setupObjects),
           before,
           (path) => this.store.readFile(lab.id, path),
           (titles) => report(`Waiting for these checks: ${titles.join('; ')}.`),
@@ -161,11 +165,11 @@ export class RealLabs {
    */
   remove(server: RealServer, report: ReportProgress): ClusterObjectRef[] {
     const client = clientOf(server.transport);
-    const { made, asked, attempt } = this.recognize(client, server);
+    const { setupObjects, taskObjects, attempt } = this.recognize(client, server);
 
     // Delete Namespaces first, because their contents may use the cluster-scoped objects.
-    const left = [...made.filter(isNamespace), ...made.filter((one) => !isNamespace(one))].filter((one) =>
-      deleteIfOwned(client, one, attempt),
+    const left = [...setupObjects.filter(isNamespace), ...setupObjects.filter((one) => !isNamespace(one))].filter(
+      (one) => deleteIfOwned(client, one, attempt),
     );
     if (left.length > 0) report(`Deleting ${left.map(formatObjectName).join(', ')}...`);
 
@@ -176,7 +180,9 @@ export class RealLabs {
     for (const one of left.filter(isThere))
       report(`${formatObjectName(one)} is still terminating. It will be deleted when its finalizers complete.`);
 
-    const stays = [...made, ...asked].filter((one) => !left.includes(one) && client.find(one.resource, one.name));
+    const stays = [...setupObjects, ...taskObjects].filter(
+      (one) => !left.includes(one) && client.find(one.resource, one.name),
+    );
     this.forget();
     return stays;
   }

@@ -77,8 +77,8 @@ export function planRealLab(
       kind: 'SelfSubjectReview',
       metadata: {},
     }).status?.userInfo ?? {};
-  assertNamesAvailable(client, [...dryRun.made.filter(isClusterScoped), ...dryRun.asked]);
-  assertPermissions(client, dryRun.made, username);
+  assertNamesAvailable(client, [...dryRun.setupObjects.filter(isClusterScoped), ...dryRun.taskObjects]);
+  assertPermissions(client, dryRun.setupObjects, username);
 
   const version =
     readOnly.request({ method: 'GET', path: '/version', credential: { kind: 'none' } }).body?.gitVersion ?? '';

@@ -1,38 +1,17 @@
 // Reads what a node knows about a container, and predicts whether its program would start now.
-import { kubeletCacheCredential } from '#cluster/components.ts';
+import { createKubeletContext } from '#cluster/kubeletContext.ts';
 import type { Container, Pod } from '#kubernetes/apis/types.ts';
-import { ApiClient } from '#kubernetes/client/index.ts';
-import {
-  type ContainerRun,
-  type ContainerSlot,
-  findHostOfNode,
-  type HostState,
-  nodeNameOf,
-} from '#linux/host/index.ts';
-import {
-  allContainers,
-  createPodSyncContext,
-  type KubeletContext,
-  type PodSyncContext,
-} from '#node/kubelet/podSyncContext.ts';
+import { type ContainerRun, type ContainerSlot, findHostOfNode, type HostState } from '#linux/host/index.ts';
+import { allContainers, createPodSyncContext, type PodSyncContext } from '#node/kubelet/podSyncContext.ts';
 import { predictProgram } from '#node/kubelet/programs.ts';
 import { printingError, sentence, step } from '../steps.ts';
 import type { Sentence, Step, WhyContext } from '../types.ts';
-
-/** Works while no API server is serving. */
-export const createKubeletContext = (host: HostState, { cluster }: WhyContext): KubeletContext => ({
-  now: cluster.now,
-  seed: cluster.state.seed,
-  sleeps: cluster.state.sim.sleeps ?? [],
-  client: new ApiClient(cluster.server, kubeletCacheCredential(nodeNameOf(host)), 'kubelet'),
-  network: (pod, ip, node) => cluster.network.from(pod, ip, node),
-});
 
 /** Returns undefined if the kubelet has not admitted the Pod. */
 export function findPodOnHost(pod: Pod, context: WhyContext): PodSyncContext | undefined {
   const host = findHostOfNode(context.cluster.state.hosts, pod.spec.nodeName ?? '');
   const record = host?.pods[pod.metadata.uid];
-  return host && record && createPodSyncContext(host, pod, record, createKubeletContext(host, context));
+  return host && record && createPodSyncContext(host, pod, record, createKubeletContext(host, context.cluster));
 }
 
 export interface HostContainer {
@@ -51,14 +30,17 @@ export function findContainer(pod: Pod, name: string, context: WhyContext): Host
 }
 
 /** The same run without its history, so that the program reads its files again. */
-export const asNewRun = ({ id, image, imageID, argv, env, taken }: ContainerRun, startedAt: number): ContainerRun => ({
+export const asNewRun = (
+  { id, image, imageID, argv, env, portsInUse }: ContainerRun,
+  startedAt: number,
+): ContainerRun => ({
   id,
   image,
   imageID,
   argv,
   env,
   startedAt,
-  ...(taken && { taken }),
+  ...(portsInUse && { portsInUse }),
 });
 
 /** Removes the time and the source location from a line of a log. */

@@ -114,6 +114,6 @@ export function explainPacketDrop(flow: NetworkFlow, { cluster }: WhyContext, cl
 /** The same for a TCP connection between two hosts. */
 export const explainBlockedPort = (client: string, ip: string, port: number, context: WhyContext): Answer | undefined =>
   explainPacketDrop(
-    { at: context.cluster.now, protocol: 'TCP', client, asked: { ip, port }, outcome: 'open', exchanges: [] },
+    { at: context.cluster.now, protocol: 'TCP', client, destination: { ip, port }, outcome: 'open', exchanges: [] },
     context,
   );

@@ -1,5 +1,6 @@
 // Explains why the kubelet does not have a static Pod, or does not admit it: the directory, the file and its contents.
 
+import { createKubeletContext } from '#cluster/kubeletContext.ts';
 import { findAdmissionFailures } from '#kubernetes/scheduler/admission.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { type HostState, listDirectory, readFile } from '#linux/host/index.ts';
@@ -10,7 +11,7 @@ import { manifestDirectory, type StaticPod } from '#node/kubelet/staticPods.ts';
 import { sentence, step } from '../steps.ts';
 import type { Answer, Cause, WhyContext } from '../types.ts';
 import { standardManifestDirectory } from './apiClient.ts';
-import { createKubeletContext, showJournal } from './containers.ts';
+import { showJournal } from './containers.ts';
 import { locateInUnit, locateKubeletSetting, showDirectory, showSetting } from './locations.ts';
 import { explainRestart } from './units.ts';
 
@@ -101,7 +102,12 @@ export function explainMissingPod(host: HostState, name: string): Answer {
 
 /** Returns undefined if the Pod fits on the node, since other Pods are preempted for it. */
 export function explainRejection(host: HostState, { path, pod }: StaticPod, context: WhyContext): Answer | undefined {
-  const [failure] = findAdmissionFailures(pod, getNodeAnyWay(host, createKubeletContext(host, context)), [], true);
+  const [failure] = findAdmissionFailures(
+    pod,
+    getNodeAnyWay(host, createKubeletContext(host, context.cluster)),
+    [],
+    true,
+  );
   if (!failure) return undefined;
   const params = { pod: pod.metadata.name, host: host.name };
   if ('plugin' in failure)

@@ -128,7 +128,7 @@ function explainConnectionError(found: HostContainer, error: ApiConnectionError,
   const connection = context.cluster.network
     .from(pod, ip, pod.spec.nodeName)
     .connect(hostname, Number(port || 443), state.sim.now);
-  const flow = connection.outcome === 'open' ? undefined : connection.talk;
+  const flow = connection.outcome === 'open' ? undefined : connection.flow;
   return { steps: [], next: flow && { about: 'connection', flow, flows: [flow], pod } };
 }
 

@@ -1,5 +1,6 @@
 // Explains why a node cannot create a Pod's sandbox or pull its images: the resolver, containerd and the CNI plugins.
 
+import { createKubeletContext } from '#cluster/kubeletContext.ts';
 import type { Condition, Pod } from '#kubernetes/apis/types.ts';
 import { quoteWord } from '#lib/formats/stringFormat.ts';
 import { type HostState, nodeNameOf, readFile } from '#linux/host/index.ts';
@@ -16,7 +17,7 @@ import { findLimitCause } from '../limits.ts';
 import { containerField, describeStep, locatePodField, withSteps } from '../objects.ts';
 import { printingError, sentence, step } from '../steps.ts';
 import type { Answer, Step, WhyContext } from '../types.ts';
-import { createKubeletContext, showJournal } from './containers.ts';
+import { showJournal } from './containers.ts';
 import { explainBlockedPort } from './firewall.ts';
 import { locateInUnit, locateKubeletSetting } from './locations.ts';
 import { containerdConfigPath, explainMissingFile, explainRestart } from './units.ts';
@@ -94,7 +95,7 @@ export function explainCniConfig(host: HostState, context: WhyContext): Answer |
 
 /** Returns undefined unless an image that exists cannot be pulled. */
 function explainRegistryConnection(host: HostState, image: string, context: WhyContext): Answer | undefined {
-  const pulled = resolveImageFromHost(host, image, createKubeletContext(host, context));
+  const pulled = resolveImageFromHost(host, image, createKubeletContext(host, context.cluster));
   if (!('error' in pulled) || !('digest' in lookUpImage(image))) return undefined;
 
   const params = { host: host.name, server: /lookup \S+ on ([\d.]+)/.exec(pulled.error)?.[1] ?? '' };
@@ -122,7 +123,7 @@ function explainRegistryConnection(host: HostState, image: string, context: WhyC
 }
 
 function explainNetworkSetup(host: HostState, context: WhyContext): [string, Answer] | undefined {
-  const result = setUpPodNetwork(host, createKubeletContext(host, context));
+  const result = setUpPodNetwork(host, createKubeletContext(host, context.cluster));
   if (!('error' in result)) return undefined;
 
   const plugin = /failed to find plugin "([^"]+)"/.exec(result.error)?.[1];

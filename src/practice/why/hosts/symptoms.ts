@@ -56,7 +56,9 @@ function listAddonSymptoms(context: WhyContext): Symptom[] {
     const question = findProgramQuestion(pod, context);
     return question ? [{ subject: `pod/${pod.metadata.name} -n kube-system`, question }] : [];
   });
-  const node = client.list('nodes').find(({ metadata }) => findHostOfNode(cluster.state.hosts, metadata.name)?.portals);
+  const node = client
+    .list('nodes')
+    .find(({ metadata }) => findHostOfNode(cluster.state.hosts, metadata.name)?.staleServiceRules);
   const proxy: Symptom[] = node
     ? [
         {

@@ -1,7 +1,9 @@
 // Explains a connection that fails or gets an HTTP error: Service, kube-proxy, NetworkPolicy, firewall, and the server.
+
 import { gatewayLabel } from '#kubernetes/addons/controllers/gateway/provisioning.ts';
 import type { Pod, Service } from '#kubernetes/apis/types.ts';
 import { findProxyRule, type ServiceProxyRule } from '#kubernetes/network/proxyRules.ts';
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 import { deepEqual } from '#lib/json.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
 import { findHostOfNode, type HostState, nodeNameOf } from '#linux/host/index.ts';
@@ -29,7 +31,7 @@ import { explainClosedPort } from './service.ts';
 
 type ConnectionQuestion = Question<'connection'>;
 
-function explainServicePort(service: Service, { asked: { port }, protocol }: NetworkFlow): Answer {
+function explainServicePort(service: Service, { destination: { port }, protocol }: NetworkFlow): Answer {
   const { name, namespace, labels } = service.metadata;
   const ports = service.spec.ports ?? [];
   const offered = formatList(ports.map((each) => `${each.port}/${each.protocol}`));
@@ -69,12 +71,12 @@ function explainServicePort(service: Service, { asked: { port }, protocol }: Net
 /** Returns undefined unless a process of the host accepts this port on the loopback address. */
 function explainLoopbackPort(
   host: HostState,
-  { asked: { ip, port } }: NetworkFlow,
+  { destination: { ip, port } }: NetworkFlow,
   context: WhyContext,
 ): Answer | undefined {
   const { network, now } = context.cluster;
   const local = network.from(undefined, host.facts.address, nodeNameOf(host)).connect('127.0.0.1', port, now);
-  if (ip.startsWith('127.') || local.outcome !== 'open') return undefined;
+  if (isLoopbackAddress(ip) || local.outcome !== 'open') return undefined;
 
   const params = { host: host.name, ip, port };
   return {
@@ -90,7 +92,7 @@ function explainHostPort(host: HostState, flow: NetworkFlow, context: WhyContext
   const local = explainLoopbackPort(host, flow, context);
   if (local) return local;
 
-  const { port } = flow.asked;
+  const { port } = flow.destination;
   const all = context.client.list('services');
   const exposed = all.filter(({ spec }) => spec.ports?.some(({ nodePort }) => nodePort));
   const nodePorts = exposed.flatMap(({ metadata, spec }) =>
@@ -111,7 +113,12 @@ function explainHostPort(host: HostState, flow: NetworkFlow, context: WhyContext
   };
 }
 
-function explainLocalPolicy(service: Service, { asked }: NetworkFlow, rule: ServiceProxyRule, node: string): Answer {
+function explainLocalPolicy(
+  service: Service,
+  { destination: asked }: NetworkFlow,
+  rule: ServiceProxyRule,
+  node: string,
+): Answer {
   const field = asked.ip === rule.clusterIP ? 'internalTrafficPolicy' : 'externalTrafficPolicy';
   const { name, namespace } = service.metadata;
   const nodes = formatList(rule.endpoints.map((each) => each.node ?? each.ip));
@@ -153,15 +160,15 @@ function explainResponse({ flow, flows }: ConnectionQuestion, server: Pod | unde
 /** Explains what happens after any Service has selected an endpoint. */
 function explainDelivery(question: ConnectionQuestion, service: Service | undefined, context: WhyContext): Answer {
   const { flow } = question;
-  const { ip, port } = flow.server ?? flow.asked;
+  const { ip, port } = flow.server ?? flow.destination;
   const client = question.pod ?? findPodAt(flow.client, context);
-  const server = ip.startsWith('127.') ? client : findPodAt(ip, context);
+  const server = isLoopbackAddress(ip) ? client : findPodAt(ip, context);
   if (flow.stoppedBy === 'Ingress' || flow.stoppedBy === 'Egress') {
     // Allowing a port on which nothing listens would not help.
     const isForwarded = service && server && flow.protocol === 'TCP' && podExists(server, context);
     const closed = isForwarded ? explainClosedPort(server, port, service, context) : undefined;
     if (closed?.cause?.kind === 'wrongPort') return closed;
-    const servicePort = flow.server ? flow.asked.port : findOnly(service?.spec.ports ?? [])?.port;
+    const servicePort = flow.server ? flow.destination.port : findOnly(service?.spec.ports ?? [])?.port;
     const peers = { from: { ip: flow.client, pod: client }, to: { ip, pod: server } };
     return explainPolicyDenial({ ...peers, port, protocol: flow.protocol, servicePort }, context);
   }
@@ -194,11 +201,11 @@ function explainDelivery(question: ConnectionQuestion, service: Service | undefi
 }
 
 /** A loopback address belongs to the client. */
-function findDestinationHost({ asked, client }: NetworkFlow, context: WhyContext): HostState | undefined {
-  return findHostAt(asked.ip.startsWith('127.') ? client : asked.ip, context);
+function findDestinationHost({ destination: asked, client }: NetworkFlow, context: WhyContext): HostState | undefined {
+  return findHostAt(isLoopbackAddress(asked.ip) ? client : asked.ip, context);
 }
 
-function describeForwarding(service: Service, { asked, server, outcome }: NetworkFlow): Step[] {
+function describeForwarding(service: Service, { destination: asked, server, outcome }: NetworkFlow): Step[] {
   if (!server) return [];
   const params = { name: service.metadata.name, port: asked.port, endpoint: `${server.ip}:${server.port}` };
   const link = describeStep(sentence('network.forwards', params), service, `:${server.port}`);
@@ -215,7 +222,7 @@ function explainOutsideClient(host: HostState, ip: string): Answer {
 
 export function explainConnection(question: ConnectionQuestion, context: WhyContext): Answer {
   const { flow } = question;
-  const { ip, port } = flow.asked;
+  const { ip, port } = flow.destination;
   const { now, state } = context.cluster;
   const view = createNetworkView(context);
   const isNode = (host: HostState | undefined): host is HostState =>
@@ -236,9 +243,9 @@ export function explainConnection(question: ConnectionQuestion, context: WhyCont
   const clientNode = (question.pod ?? findPodAt(flow.client, context))?.spec.nodeName;
   const entry = isNode(target) ? target : clientNode ? findHostOfNode(state.hosts, clientNode) : source;
   const stale =
-    entry?.portals &&
+    entry?.staleServiceRules &&
     findProxyRule(view, context.cluster.network.serviceRules(nodeNameOf(entry), now), destination, now);
-  if (entry?.portals && flow.outcome !== 'open' && rule.endpoints.length > 0 && !deepEqual(stale, rule)) {
+  if (entry?.staleServiceRules && flow.outcome !== 'open' && rule.endpoints.length > 0 && !deepEqual(stale, rule)) {
     const text = sentence('network.staleRules', { name: service.metadata.name, node: nodeNameOf(entry) });
     return {
       steps: [step(text, 'kubectl get pods -n kube-system -o wide', 'NODE')],

@@ -60,7 +60,7 @@ function locateName({ name, pod }: PodLookup, context: WhyContext): Location {
 
 /** The Pod uses a DNS server other than the kube-dns Service. */
 function explainServer({ name, pod, host, flow }: PodLookup, clusterIP: string, context: WhyContext): Answer {
-  const server = flow.asked.ip;
+  const server = flow.destination.ip;
   const { dnsPolicy = 'ClusterFirst', hostNetwork } = pod.spec;
   const params = { name, pod: pod.metadata.name, server, clusterIP, policy: dnsPolicy, host: host.name };
   const exists = podExists(pod, context);
@@ -128,7 +128,7 @@ function explainKnownName(lookup: PodLookup, service: Service, context: WhyConte
   const { name, domain, flow, host } = lookup;
   const params = { name, domain, service: service.metadata.name, namespace: service.metadata.namespace ?? '' };
   const steps = [step(sentence('dns.serviceExists', params), kubectlCommand('get', service), params.service)];
-  const server = findPodAt(flow.server?.ip ?? flow.asked.ip, context);
+  const server = findPodAt(flow.server?.ip ?? flow.destination.ip, context);
   const next = server && findProgramQuestion(server, context);
   if (next) return { steps, next };
 
@@ -304,7 +304,7 @@ function showUnansweredLookup({ name: given, pod, flow }: PodLookup): Step[] {
   const noAnswer = /timed out|no servers could be reached|connection refused/i;
   const run = `kubectl run dns-test -n ${pod.metadata.namespace} --rm -i --restart=Never --image=busybox:1.37`;
   return stepWithAlternatives(
-    sentence('dns.noResponse', { pod: pod.metadata.name, server: flow.asked.ip }),
+    sentence('dns.noResponse', { pod: pod.metadata.name, server: flow.destination.ip }),
     [
       demonstrate(execCommand(pod, `nslookup ${name}`), noAnswer),
       demonstrate(execCommand(pod, `curl -sS ${name}`), /Could not resolve|Resolving timed out/),
@@ -344,7 +344,7 @@ export function explainLookup(question: Question<'lookup'>, context: WhyContext)
   const isExternal =
     flow.outcome === 'open' &&
     !context.client.list('services').some(({ metadata }) => metadata.name === name.split('.')[0]);
-  if (flow.asked.ip !== clusterIP) return isExternal ? { steps: [] } : explainServer(lookup, clusterIP, context);
+  if (flow.destination.ip !== clusterIP) return isExternal ? { steps: [] } : explainServer(lookup, clusterIP, context);
   if (flow.outcome !== 'open')
     return { steps: showUnansweredLookup(lookup), next: { about: 'connection', flow, flows, pod } };
 

@@ -8,8 +8,8 @@ import type { FlowExchange, NetworkFlow } from '#lib/wire/flow.ts';
 import { listTracedCommands } from '../commandLine.ts';
 import type { CommandTrace, Question, WhyContext } from '../types.ts';
 
-export const isDnsFlow = ({ protocol, asked, exchanges }: NetworkFlow): boolean =>
-  protocol === 'UDP' && (asked.port === 53 || exchanges.some(({ request }) => request.method === 'dns'));
+export const isDnsFlow = ({ protocol, destination, exchanges }: NetworkFlow): boolean =>
+  protocol === 'UDP' && (destination.port === 53 || exchanges.some(({ request }) => request.method === 'dns'));
 
 /** The last HTTP request of a connection. The methods of other protocols are in lowercase. */
 export const findHttpExchange = ({ exchanges }: NetworkFlow): FlowExchange | undefined =>
@@ -129,8 +129,8 @@ export function findFailedConnection(trace: CommandTrace, context: WhyContext): 
   const names = [trace.host === 'base' ? workHostOf(state).name : trace.host, ...entered];
   const hosts = allMachines(state).filter(({ name }) => names.includes(name));
   const addresses = [...pods.map(({ status }) => status?.podIP), ...hosts.map(({ facts }) => facts.address)];
-  const isApiCall = ({ asked, outcome }: NetworkFlow): boolean =>
-    (asked.port === port && outcome === 'open') || (asked.port === 10250 && trace.requests.length > 0);
+  const isApiCall = ({ destination, outcome }: NetworkFlow): boolean =>
+    (destination.port === port && outcome === 'open') || (destination.port === 10250 && trace.requests.length > 0);
   const question = findFailedFlow(
     trace.flows,
     (flow) => addresses.includes(flow.client) && !isApiCall(flow) && !isProbe(flow),

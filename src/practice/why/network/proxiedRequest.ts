@@ -176,7 +176,7 @@ export function explainServerName(proxy: Pod, flow: NetworkFlow, context: WhyCon
   const request = { method: 'GET', path: '/', headers: { Host: name }, tls: true, client: flow.client };
   return explainGatewayRequest(
     proxy,
-    { request, port: (flow.server ?? flow.asked).port, upstream: undefined },
+    { request, port: (flow.server ?? flow.destination).port, upstream: undefined },
     context,
   );
 }
@@ -195,7 +195,7 @@ export function explainProxiedRequest(
   const isIngress = slots.some(({ run }) => run?.component === 'ingress-nginx');
   if (!isIngress && !pod.metadata.labels?.[gatewayLabel]) return undefined;
   const { request, answer } = exchange;
-  const proxied = { request, upstream, port: (flow.server ?? flow.asked).port };
+  const proxied = { request, upstream, port: (flow.server ?? flow.destination).port };
   const params = {
     pod: pod.metadata.name,
     status: answer?.status ?? 0,

@@ -24,7 +24,7 @@ export function showResponse(
   const headers = Object.entries(request.headers).flatMap(([key, value]) =>
     routineHeader.test(key) ? [] : ['-H', `${key}: ${value}`],
   );
-  const curl = ({ ip, port }: NetworkFlow['asked']): string => {
+  const curl = ({ ip, port }: NetworkFlow['destination']): string => {
     const words = request.tls
       ? ['-k', '--resolve', `${name}:${port}:${ip}`, `https://${name}:${port}${request.path}`]
       : [...(name === ip ? [] : ['-H', `Host:${name}`]), `${ip}:${port}${request.path}`];
@@ -39,10 +39,10 @@ export function showResponse(
     text,
     [
       ...(source
-        ? [demonstrate(curl(flow.asked), status, source === context.cluster.state.base ? 'base' : source.name)]
+        ? [demonstrate(curl(flow.destination), status, source === context.cluster.state.base ? 'base' : source.name)]
         : []),
-      ...(node ? [demonstrate(curl(flow.server ?? flow.asked), status, node.name)] : []),
-      ...(client ? [demonstrate(execCommand(client, curl(flow.asked)), status)] : []),
+      ...(node ? [demonstrate(curl(flow.server ?? flow.destination), status, node.name)] : []),
+      ...(client ? [demonstrate(execCommand(client, curl(flow.destination)), status)] : []),
       demonstrate(logsCommand(server, 5), ` ${answer?.status} `),
     ].map(printingError),
   );

@@ -1,5 +1,6 @@
 // Explains a Service without a working endpoint: its selector, its Pods, and its target ports.
 
+import { createKubeletContext } from '#cluster/kubeletContext.ts';
 import { gatewayLabel } from '#kubernetes/addons/controllers/gateway/provisioning.ts';
 import { isReady } from '#kubernetes/apimachinery/conditions.ts';
 import { formatLabels } from '#kubernetes/apimachinery/labels.ts';
@@ -13,7 +14,6 @@ import { isSimilarName } from '#lib/formats/editDistance.ts';
 import { deepEqual } from '#lib/json.ts';
 import { findHostOfNode } from '#linux/host/index.ts';
 import { listPodPorts } from '#node/kubelet/listeners.ts';
-import { createKubeletContext } from '../hosts/containers.ts';
 import { locateInPod } from '../hosts/locations.ts';
 import { describeStep, withSteps } from '../objects.ts';
 import { kubectlCommand, locate, sentence, step } from '../steps.ts';
@@ -25,7 +25,9 @@ const describeNoEndpoints = (service: Service): Step =>
 
 function listListeningPorts(pod: Pod, context: WhyContext): number[] | undefined {
   const host = findHostOfNode(context.cluster.state.hosts, pod.spec.nodeName ?? '');
-  return host && host.runtime !== 'hollow' ? listPodPorts(host, pod, createKubeletContext(host, context)) : undefined;
+  return host && host.runtime !== 'hollow'
+    ? listPodPorts(host, pod, createKubeletContext(host, context.cluster))
+    : undefined;
 }
 
 /** A Service often declares optional ports, so a Pod serves it if it listens on any of them. Undefined if unknown. */

@@ -28,7 +28,7 @@ export const stableRunTime = 600_000;
 function findFailedRun(sync: PodSyncContext, container: Container): ContainerRun | undefined {
   const slot = getOwn(sync.record.containers, container.name);
   const exit = slot?.run?.exit;
-  if (!slot?.run || !exit || slot.again) return undefined;
+  if (!slot?.run || !exit || slot.mustRestart) return undefined;
   const isInit = containerKindOf(sync.spec, container) === 'init';
   if (exit.code === 0 && (isInit || !shouldRestartContainer(sync.spec, container, 0))) return undefined;
   if (hasExited(slot, sync.now)) return slot.run;
@@ -55,10 +55,10 @@ function observeNewRun(given: PodSyncContext, container: Container, { cluster }:
   if (!started || isStartFailure(started)) return undefined;
 
   observeTraffic(cluster.state, { isComplete: true });
-  const { overheard } = cluster.state;
+  const { trafficLog } = cluster.state;
   const program = predictProgram(sync, container, run, sync.now + horizon, { isReal: true });
-  const flows = [...(overheard?.talks ?? [])];
-  delete cluster.state.overheard;
+  const flows = [...(trafficLog?.flows ?? [])];
+  delete cluster.state.trafficLog;
 
   const lines = program?.logs(program.ending?.at ?? sync.now + horizon) ?? [];
   return { exitCode: program?.ending?.code, log: lines.map(({ text }) => text).filter((text) => text.trim()), flows };

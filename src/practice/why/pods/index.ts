@@ -1,10 +1,10 @@
 // Why a Pod is not ready: finds the first stage of its lifecycle that it has not passed.
+import { createKubeletContext } from '#cluster/kubeletContext.ts';
 import { conditionOf, isReady } from '#kubernetes/apimachinery/conditions.ts';
 import { isMirror } from '#kubernetes/apis/core/pod/drain.ts';
 import type { Container, Pod } from '#kubernetes/apis/types.ts';
 import { findHostOfNode } from '#linux/host/index.ts';
 import { createPodSyncContext, type PodSyncContext } from '#node/kubelet/podSyncContext.ts';
-import { createKubeletContext } from '../hosts/containers.ts';
 import { findHostQuestion } from '../hosts/node.ts';
 import { blameField, describeStep, explainMissingObject, locatePodField, quoteMessage, withSteps } from '../objects.ts';
 import { kubectlCommand, printingError, sentence, step } from '../steps.ts';
@@ -22,7 +22,10 @@ export function findSyncContext(pod: Pod, context: WhyContext): PodSyncContext |
     host?.pods[uid] ??
     Object.values(host?.pods ?? {}).find((each) => each.manifest && each.name === name && each.namespace === namespace);
   if (!host || !record) return undefined;
-  return createPodSyncContext(host, pod, record, { ...createKubeletContext(host, context), client: context.client });
+  return createPodSyncContext(host, pod, record, {
+    ...createKubeletContext(host, context.cluster),
+    client: context.client,
+  });
 }
 
 const containersOf = ({ spec }: Pod): Container[] => [...(spec.initContainers ?? []), ...(spec.containers ?? [])];

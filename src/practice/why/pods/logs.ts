@@ -1,8 +1,10 @@
 // Names the cause of a crash only if the program's error agrees with a setting of its Pod. Other errors are known only
 // to the program.
+
 import { lookupCommand } from '#clients/kubectl/grammar/commands.ts';
 import { FlagSet } from '#clients/kubectl/grammar/flagTypes.ts';
 import type { Container, VolumeMount } from '#kubernetes/apis/types.ts';
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 import { getOwn } from '#lib/json.ts';
 import { escapeRegExp, textBefore } from '#lib/strings.ts';
 import type { NetworkFlow } from '#lib/wire/flow.ts';
@@ -192,9 +194,9 @@ function findLaterServer(crash: Crash): Cause | undefined {
   const hasSidecar = sync.spec.initContainers?.some((each) => each.restartPolicy === 'Always' && !later.includes(each));
   const flow = flows.at(-1);
   if (later.length === 0 || hasSidecar || sync.spec.hostNetwork) return undefined;
-  if (flow?.outcome !== 'refused' || !flow.asked.ip.startsWith('127.')) return undefined;
+  if (flow?.outcome !== 'refused' || !isLoopbackAddress(flow.destination.ip)) return undefined;
 
-  return blame('laterServer', { port: flow.asked.port }, inContainer('restartPolicy'));
+  return blame('laterServer', { port: flow.destination.port }, inContainer('restartPolicy'));
 }
 
 /** The commands of kubectl that pass the words after `--` to a container. */

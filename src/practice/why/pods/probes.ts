@@ -24,7 +24,7 @@ const wasKilled = ({ record }: PodSyncContext, run: ContainerRun | undefined): b
 /** Whether a probe has failed, or has not run again since it caused a restart. */
 export function isFailingProbe(sync: PodSyncContext, container: Container): boolean {
   const slot = getOwn(sync.record.containers, container.name);
-  if (!slot || slot.again) return false;
+  if (!slot || slot.mustRestart) return false;
   const { probes, run, last } = slot;
   if (Object.values(probes).some(({ failures }) => failures > 0)) return true;
   const killing = probes.liveness ?? probes.startup;

@@ -188,7 +188,7 @@ export function sync(instance: ComponentInstance, cache: InformerCache, context:
     for (const { host, path } of listIngressPaths(ingress)) used[`${host} ${path}`] ??= keyOf(ingress);
 
   const limits = reportLimits(instance, context, 'nginx-ingress-controller', own.flatMap(listLimits), before?.limits);
-  const memory: IngressControllerState = { proxy, fakeCertificate: resources.fakeCertificate, seen, taken: used };
+  const memory: IngressControllerState = { proxy, fakeCertificate: resources.fakeCertificate, seen, pathOwners: used };
   if (limits.length > 0) memory.limits = limits;
   if (!deepEqual(before, memory)) instance.memory = memory;
   return publishStatus(instance, own, cache, context, writeLog);

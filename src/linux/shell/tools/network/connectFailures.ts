@@ -29,12 +29,12 @@ export function* waitForConnectFailure(
   const span = Math.min(longest, timeoutMs ?? longest);
   const network = networkEnvironmentOf(call);
   const began = call.shell.machine.now();
-  let { talk: flow } = reached;
-  if (flow && network.again) {
-    for (const again of synRetransmitTimesMs.filter((each) => each < span)) {
-      yield { for: 'instant', at: began + again };
-      flow = { ...flow, again };
-      network.again(flow);
+  let { flow } = reached;
+  if (flow && network.recordRetransmission) {
+    for (const retransmittedAfter of synRetransmitTimesMs.filter((each) => each < span)) {
+      yield { for: 'instant', at: began + retransmittedAfter };
+      flow = { ...flow, retransmittedAfter };
+      network.recordRetransmission(flow);
     }
   } else if (flow) flow.tried = span;
 

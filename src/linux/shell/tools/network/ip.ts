@@ -1,5 +1,5 @@
 // The `ip addr`, `ip link` and `ip route` commands: show a host's interfaces, addresses and routes.
-import { inNetwork, isIPv4Address } from '#lib/formats/ip.ts';
+import { inNetwork, isIPv4Address, isLoopbackAddress } from '#lib/formats/ip.ts';
 import type { NetworkLink, NetworkRoute } from '../../../host/index.ts';
 import type { CommandCall, ShellCommand } from '../../machine.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
@@ -28,7 +28,7 @@ export function findBestRoute(routes: readonly NetworkRoute[], address: string):
 
 /** Returns the output of `ip route get` for an address. */
 function formatRouteGet(network: NetworkEnvironment, address: string, uid: number): string[] {
-  if (address === network.address || address.startsWith('127.'))
+  if (address === network.address || isLoopbackAddress(address))
     return [`local ${address} dev lo src ${address} uid ${uid} `, '    cache <local> '];
   const { via, device, source } = findBestRoute(network.routes(), address);
   return [`${address} ${via === undefined ? '' : `via ${via} `}dev ${device} src ${source} uid ${uid} `, '    cache '];

@@ -1,5 +1,6 @@
 // traceroute: prints the hops on the route to an address.
 
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 import { seededInt } from '#lib/sim/index.ts';
 import { networkEnvironmentOf } from '../../networkEnvironment.ts';
 import { defineTool } from '../tool.ts';
@@ -31,7 +32,7 @@ export const traceroute = defineTool(
     const maxHops = Number(options.value('m') ?? 30);
     const queries = Number(options.value('q') ?? 3);
     const echo = network.ping(address);
-    const isOwn = address.startsWith('127.') || network.links().some(({ inet }) => inet?.startsWith(`${address}/`));
+    const isOwn = isLoopbackAddress(address) || network.links().some(({ inet }) => inet?.startsWith(`${address}/`));
     const gateway = isOwn ? undefined : findBestRoute(network.routes(), address).via;
     /**
      * The number of the final hop, derived from the reply's TTL. Hops between the gateway and the destination do not

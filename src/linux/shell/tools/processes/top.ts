@@ -29,7 +29,7 @@ function formatSummary(call: CommandCall, table: ProcessTable): string[] {
   const { rows } = table;
   const used = cpuUtilizationPercent(table) * 0.66;
   const system = cpuUtilizationPercent(table) * 0.34;
-  const { total, free, taken, cached, available, swap } = table.system.kernel.memory;
+  const { total, free, used: taken, cached, available, swap } = table.system.kernel.memory;
   return [
     `top - ${formatUptimeLine(call)}`,
     `Tasks: ${String(rows.length).padStart(3)} total,   1 running, ${String(rows.length - 1).padStart(3)} sleeping,   0 stopped,   0 zombie`,

@@ -31,17 +31,17 @@ function printMemoryTable(
   options: ToolOptions,
   { first, short: shorten }: { first: number; short(kib: number): string },
 ): number {
-  const { total, taken, free: left, shared, cached, available, swap } = systemOf(call).kernel.memory;
+  const { total, used, free: left, shared, cached, available, swap } = systemOf(call).kernel.memory;
   const unit = kibibytesPerUnit.find(([option]) => options.has(option))?.[1] ?? 1;
   const shown = (kib: number): string => (options.has('h') ? shorten(kib) : String(Math.floor(kib / unit)));
   const row = (name: string, cells: readonly string[]): string =>
     `${name}${cells.map((cell, i) => cell.padStart(i === 0 ? first - name.length : 12)).join('')}\n`;
   call.out.push(row('', ['total', 'used', 'free', 'shared', 'buff/cache', 'available']));
   call.out.push(
-    row('Mem:', [total, taken, left, shared, cached, available].map(shown)) + row('Swap:', [swap, 0, swap].map(shown)),
+    row('Mem:', [total, used, left, shared, cached, available].map(shown)) + row('Swap:', [swap, 0, swap].map(shown)),
   );
 
-  if (options.has('t')) call.out.push(row('Total:', [total + swap, taken, left + swap].map(shown)));
+  if (options.has('t')) call.out.push(row('Total:', [total + swap, used, left + swap].map(shown)));
   return 0;
 }
 

@@ -32,7 +32,7 @@ export class TcpdumpCapture {
 
   /** Removes and returns the packets that have arrived by `now`, in milliseconds. */
   until(now: number): CapturedPacket[] {
-    const { heard, missed } = this.source.take();
+    const { exchanges: heard, missed } = this.source.take();
     this.missed += missed;
     this.waiting = [...this.waiting, ...heard.flatMap((each) => this.packetsOf(each))].sort((a, b) => a.at - b.at);
     const end = this.waiting.findIndex(({ at }) => at > now * 1000);
@@ -49,12 +49,12 @@ export class TcpdumpCapture {
   }
 
   private packetsOf(exchanges: CapturedExchange): CapturedPacket[] {
-    const { client, at, again = 0 } = exchanges.talk;
+    const { client, at, retransmittedAfter = 0 } = exchanges.flow;
     const due = Math.round(at * 1000) + seededInt(900, 'begins', client, at);
-    const startTime = again > 0 ? due : Math.max(due, (this.busy.get(client) ?? 0) + 60);
+    const startTime = retransmittedAfter > 0 ? due : Math.max(due, (this.busy.get(client) ?? 0) + 60);
     const segments = buildSegments(exchanges, startTime);
     // A client that is waiting for a response starts no other exchange.
-    if (exchanges.talk.outcome === 'open')
+    if (exchanges.flow.outcome === 'open')
       this.busy.set(client, Math.max(startTime, ...segments.map((segment) => segment.at)) + exchanges.length);
     return segments.flatMap((segment) =>
       exchanges[segment.to]

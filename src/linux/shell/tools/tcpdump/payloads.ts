@@ -42,8 +42,8 @@ function buildTlsRecords(kind: number, length: number, ...key: (string | number)
 }
 
 /** The TLS handshake: ClientHello, ServerHello with the certificate, and Finished. */
-const buildTlsHandshake = ({ client, asked, at }: NetworkFlow): TcpPayload[] => {
-  const key = [client, asked.ip, at];
+const buildTlsHandshake = ({ client, destination, at }: NetworkFlow): TcpPayload[] => {
+  const key = [client, destination.ip, at];
   return [
     { to: 'there', data: buildTlsRecords(record.handshake, 517, 'client', ...key) },
     { to: 'back', data: buildTlsRecords(record.handshake, 1_389, 'server', ...key) },

@@ -52,7 +52,7 @@ abstract class SegmentBuilder {
   ) {}
 
   protected randomBelow(below: number, ...key: (string | number)[]): number {
-    const { client, port = 0, at } = this.heard.talk;
+    const { client, port = 0, at } = this.heard.flow;
     return seededInt(below, client, port, at, ...key);
   }
 
@@ -140,7 +140,7 @@ class TcpSegmentBuilder extends SegmentBuilder {
   }
 
   private close(): void {
-    const [first, other]: [Side, Side] = isClosedByServer(this.heard.talk) ? ['back', 'there'] : ['there', 'back'];
+    const [first, other]: [Side, Side] = isClosedByServer(this.heard.flow) ? ['back', 'there'] : ['there', 'back'];
     this.clock += responseDelayMicros;
     this.sendSegment(first, tcpFlags.fin | tcpFlags.ack);
     this.advanceByTransit();
@@ -151,9 +151,11 @@ class TcpSegmentBuilder extends SegmentBuilder {
 
   /** Retransmits the SYN until the client times out. */
   private repeat(): void {
-    const { again = 0, tried = 0 } = this.heard.talk;
+    const { retransmittedAfter = 0, tried = 0 } = this.heard.flow;
     const first = this.next.there;
-    for (const after of again > 0 ? [again] : [0, ...synRetransmitTimesMs.filter((each) => each < tried)]) {
+    for (const after of retransmittedAfter > 0
+      ? [retransmittedAfter]
+      : [0, ...synRetransmitTimesMs.filter((each) => each < tried)]) {
       this.next.there = first;
       this.clock = this.began + after * 1000;
       this.sendSegment('there', tcpFlags.syn);
@@ -165,12 +167,12 @@ class TcpSegmentBuilder extends SegmentBuilder {
   }
 
   run(): PacketSegment[] {
-    const { outcome, stoppedBy } = this.heard.talk;
+    const { outcome, stoppedBy } = this.heard.flow;
     if (outcome === 'timeout') this.repeat();
     else if (outcome === 'open') {
       this.open();
       let last: Side = 'there';
-      for (const { to, data } of buildTcpPayloads(this.heard.talk)) {
+      for (const { to, data } of buildTcpPayloads(this.heard.flow)) {
         // Consecutive messages from the same side need no processing delay.
         this.clock += to === last ? 30 : responseDelayMicros + this.randomBelow(300, this.segments.length);
         this.sendData(to, data);
@@ -200,19 +202,19 @@ class TcpSegmentBuilder extends SegmentBuilder {
 }
 
 const createUnreachableBody = (
-  { last, lost, talk: flow }: CapturedExchange,
+  { last, lost, flow }: CapturedExchange,
   outcome: string,
   of: PacketBody,
 ): PacketBody => ({
   protocol: 'unreachable',
-  from: flow.stoppedBy === 'Service' || lost || outcome === 'unreachable' ? last : (flow.server ?? flow.asked).ip,
+  from: flow.stoppedBy === 'Service' || lost || outcome === 'unreachable' ? last : (flow.server ?? flow.destination).ip,
   code: outcome === 'refused' ? portUnreachable : hostUnreachable,
   of,
 });
 
 class UdpSegmentBuilder extends SegmentBuilder {
   run(): PacketSegment[] {
-    const { exchanges, outcome, tried = 0 } = this.heard.talk;
+    const { exchanges, outcome, tried = 0 } = this.heard.flow;
     const began = this.clock;
     for (const { request, answer } of exchanges) {
       if (request.method !== 'dns')
@@ -239,7 +241,7 @@ class UdpSegmentBuilder extends SegmentBuilder {
   }
 
   private exchangeDns(questions: readonly Buffer[], answers: readonly UdpResponse[]): void {
-    const { outcome } = this.heard.talk;
+    const { outcome } = this.heard.flow;
     const began = this.clock;
     for (const [i, data] of questions.entries()) this.send('there', { protocol: 'udp', data }, began + 20 * i);
     this.advanceByTransit(outcome === 'open');
@@ -258,7 +260,7 @@ type UdpResponse = [data: Buffer, took: number] | undefined;
 
 class IcmpSegmentBuilder extends SegmentBuilder {
   run(): PacketSegment[] {
-    const { echo = { id: 0, sequence: 0 }, outcome, at } = this.heard.talk;
+    const { echo = { id: 0, sequence: 0 }, outcome, at } = this.heard.flow;
     // The ping payload: a timestamp followed by incrementing bytes.
     const data = Buffer.concat([
       u32(0, at / 1000, 0, (at % 1000) * 1000).swap32(),
@@ -275,5 +277,5 @@ class IcmpSegmentBuilder extends SegmentBuilder {
 /** `at` is the start time of the exchange, in microseconds. */
 export function buildSegments(exchanges: CapturedExchange, at: number): PacketSegment[] {
   const kinds = { TCP: TcpSegmentBuilder, UDP: UdpSegmentBuilder, ICMP: IcmpSegmentBuilder };
-  return new kinds[exchanges.talk.protocol](exchanges, at).run();
+  return new kinds[exchanges.flow.protocol](exchanges, at).run();
 }

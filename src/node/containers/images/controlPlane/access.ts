@@ -1,5 +1,6 @@
 // What the container and the host allow a control plane program to listen on and to write.
 
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 import type { FlagReader } from '#lib/settings/index.ts';
 import { textBefore } from '#lib/strings.ts';
 import type { ContainerProgram, ContainerStartContext } from '../../program.ts';
@@ -24,8 +25,8 @@ export function listSecureAddresses(
 }
 
 const isLocalAddress = ({ ip, links }: ContainerStartContext, address: string): boolean =>
-  [anyAddress, '::1', ip].includes(address) ||
-  address.startsWith('127.') ||
+  [anyAddress, ip].includes(address) ||
+  isLoopbackAddress(address) ||
   (links?.() ?? []).some(({ inet = '' }) => textBefore(inet, '/') === address);
 
 /** Converts an error such as `13: Permission denied` to Go's text. */

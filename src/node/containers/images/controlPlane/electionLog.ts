@@ -134,7 +134,7 @@ function leaseLostLines(
 }
 
 /** Whether every API request up to `until` has failed. */
-export const hasYetToSync = ({ standings: statuses = [] }: ContainerStartContext, until: Instant): boolean => {
+export const hasYetToSync = ({ apiStatuses: statuses = [] }: ContainerStartContext, until: Instant): boolean => {
   const known = statuses.filter(({ at }) => at <= until);
   return known.length > 0 && known.every(({ is }) => is === 'refused');
 };
@@ -142,7 +142,7 @@ export const hasYetToSync = ({ standings: statuses = [] }: ContainerStartContext
 /** Returns a function that generates the program's log up to a given time. `lease` is undefined without an election. */
 export function createElectionLog(
   profile: ElectionLogProfile,
-  { standings: statuses = [], at: since, key, image }: ContainerStartContext,
+  { apiStatuses: statuses = [], at: since, key, image }: ContainerStartContext,
   lease: { namespace: string; name: string } | undefined,
 ): (until: Instant) => ProgramLogLine[] {
   const lock = `${lease?.namespace}/${lease?.name}`;

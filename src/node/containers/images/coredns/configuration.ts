@@ -1,5 +1,7 @@
 // Builds CoreDNS's runtime configuration from a Corefile: the zones served on each port and their plugin chains.
+
 import { withErrorPrefix } from '#lib/errors.ts';
+import { isLoopbackAddress } from '#lib/formats/ip.ts';
 import type { Instant } from '#lib/sim/index.ts';
 import type { DnsMessage, DnsQuery } from '#lib/wire/dns.ts';
 import type { ContainerRequest, ContainerResponse, ContainerStartContext } from '../../program.ts';
@@ -76,7 +78,7 @@ function detectForwardingLoop({ ready, places }: Block, { ip, at }: ContainerSta
   const hasLoopPlugin = ready.some(([, { findsLoops }]) => findsLoops);
   const comesBack = ready
     .flatMap(([, { upstreams = [] }]) => upstreams)
-    .some(({ address, port }) => (address.startsWith('127.') || address === ip) && port === place?.port);
+    .some(({ address, port }) => (isLoopbackAddress(address) || address === ip) && port === place?.port);
   if (!hasLoopPlugin || !comesBack || !place) return undefined;
   const from = `127.0.0.1:${32_768 + (at % 28_000)}`;
   return `[FATAL] plugin/loop: Loop (${from} -> :${place.port}) detected for zone "${place.name}", see https://coredns.io/plugins/loop#troubleshooting. Query: "HINFO ${at}.${place.port}${at}.${place.name.replace(/^\.$/, '')}"`;
@@ -202,7 +204,7 @@ export function handleDnsRequest(
       aliases,
       start,
       log: (text) => logs.push({ text, stream: 'stdout' }),
-      again: (other, sort = type) => resolveQuery(other, sort, aliases + 1),
+      resolve: (other, sort = type) => resolveQuery(other, sort, aliases + 1),
     };
     const { error: _, isDropped: isSilent, ...message } = routeQuery(configuration, port, query);
     isDropped ||= isSilent === true;

@@ -25,7 +25,7 @@ export interface CoreDnsRequest {
   /** Writes a line to the CoreDNS log. */
   log(text: string): void;
   /** Sends a new query to this server, to resolve a CNAME target or another record type. */
-  again(name: string, type?: string): DnsMessage;
+  resolve(name: string, type?: string): DnsMessage;
 }
 
 export interface CoreDnsReply extends DnsMessage {

@@ -60,7 +60,7 @@ export const dns64: CoreDnsPluginSetup = (reader) => {
       if (request.type !== 'AAAA' || !(takesIpv4 || request.client.includes(':')) || reply.status === 'NXDOMAIN')
         return reply;
       if (!translatesAll && reply.answers.some(({ type }) => type === 'AAAA')) return reply;
-      const { answers, authority = [], additional = [] } = request.again(request.name, 'A');
+      const { answers, authority = [], additional = [] } = request.resolve(request.name, 'A');
       const maxTtl = reply.authority?.find(({ type }) => type === 'SOA')?.ttl ?? defaultTtl;
       const synthesize = (record: ResourceRecord): ResourceRecord =>
         record.type === 'A'

@@ -76,13 +76,13 @@ function recordsOf({ name: zone, records }: Zone, name: string): readonly Resour
   return undefined;
 }
 
-function answerFromZone(zone: Zone, { name, type, again }: CoreDnsRequest): DnsMessage {
+function answerFromZone(zone: Zone, { name, type, resolve }: CoreDnsRequest): DnsMessage {
   const message = { authoritative: true, answers: [] } as const;
   const known = recordsOf(zone, name);
   if (!known) return { ...message, status: 'NXDOMAIN', authority: [zone.authority] };
   const alias = known.find((record) => record.type === 'CNAME' && type !== 'CNAME');
   const answers = alias
-    ? [alias, ...again(alias.data).answers]
+    ? [alias, ...resolve(alias.data).answers]
     : known.filter((record) => record.type === type || type === 'ANY');
   const servers = zone.records.filter((record) => record.type === 'NS' && record.name === zone.name);
   return { ...message, status: 'NOERROR', answers, authority: answers.length > 0 ? servers : [zone.authority] };
@@ -97,7 +97,7 @@ export const file: CoreDnsPluginSetup = (words, site) => {
     const names = zonesFrom(words.rest(), site);
     const text = site.file(path);
     if (text === undefined)
-      site.warn(`plugin/file: Failed to open "open ${path}: no such file or directory": trying again in 1m0s`);
+      site.warn(`plugin/file: Failed to open "open ${path}: no such file or directory": trying resolve in 1m0s`);
     else
       for (const name of names) {
         const records = parseZoneFile(text, name);

@@ -234,7 +234,7 @@ function recordsFor(
         ? []
         : isOwn
           ? (recordsFor({ ...request, name: target, aliases: request.aliases + 1 }, names, zone, ttl)?.answers ?? [])
-          : request.again(target).answers;
+          : request.resolve(target).answers;
     return { answers: isOwn && end.length === 0 && type !== 'CNAME' ? [] : [record(name, 'CNAME', target), ...end] };
   }
 

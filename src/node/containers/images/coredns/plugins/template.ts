@@ -89,7 +89,7 @@ function renderResponse(
   zone: string,
   groups: Readonly<Record<string, string>>,
 ): CoreDnsReply {
-  const { name, type, client, again } = request;
+  const { name, type, client, resolve } = request;
   const match = Object.keys(groups)
     .filter((key) => /^\d+$/.test(key))
     .map((key) => groups[key]);
@@ -112,7 +112,7 @@ function renderResponse(
     });
   try {
     const answers = renderRecords(template.answers).flatMap((record) =>
-      record.type === 'CNAME' && /^A+$/.test(type) ? [record, ...again(toFqdn(record.data)).answers] : [record],
+      record.type === 'CNAME' && /^A+$/.test(type) ? [record, ...resolve(toFqdn(record.data)).answers] : [record],
     );
     return {
       status: template.status,
