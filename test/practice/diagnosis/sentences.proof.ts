@@ -3,57 +3,22 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { readLab } from '#app/content/labs.ts';
 import { loadTranslations } from '#app/content/translations.ts';
-import { singleQuoted } from '#lib/formats/stringFormat.ts';
-import { parseYaml } from '#lib/yaml/yaml.ts';
 import { formatPhrases } from '#practice/diagnosis/phrases.ts';
-import { forkCluster, recordLines, splitScript } from '#practice/diagnosis/scripts.ts';
+import { recordLines, splitScript } from '#practice/diagnosis/scripts.ts';
 import { parseMessageCatalog } from '#practice/i18n/index.ts';
 import { type Lab, withValues } from '#practice/labs/index.ts';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { reviewLabs } from '../../app/store/attempts/reviewLab.ts';
 import { expectMasked } from '../../masks.ts';
-import { prepareLabCached } from '../labs/learner.ts';
 import { formatDiagnosis, ScriptedTask } from './scripts.ts';
-
-interface TinyTask extends Partial<Pick<Lab, 'task' | 'prepare'>> {
-  solution: string;
-  read?: string;
-  mistakes: Record<string, string | [from: string, to: string]>;
-}
+import { applyMistake, createTask, tinyTasks } from './tinyTasks.ts';
 
 const readFile = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-const tasks: Record<string, TinyTask> = parseYaml(readFile('sentences.yaml'));
-
-function createTask({ task = '', prepare = [], solution, read }: Omit<TinyTask, 'mistakes'>): ScriptedTask {
-  const lab = {
-    ...(reviewLabs[0] as Lab),
-    task: `Set up \`web\` in \`default\`. ${task}`,
-    prepare,
-    solution,
-    checks: [],
-  };
-  const prepared = prepareLabCached(lab);
-  const cluster = forkCluster(prepared.state);
-  runScript(cluster, solution);
-  const output = runScript(cluster, read ?? 'cat answer.txt').stdout.trimEnd();
-  const conditions = [{ that: `value == ${JSON.stringify(output)}`, expect: 'the answer' }];
-  const check = read
-    ? { kind: 'script', file: 'web.sh' }
-    : { kind: 'file', path: 'answer.txt', as: 'text', conditions };
-  const files = { 'web.sh': `test "$(${read})" = ${singleQuoted(output)}` };
-  return new ScriptedTask(
-    { ...lab, files, checks: [{ id: 'web', title: 'It works', weight: 100, ...check }] },
-    prepared,
-  );
-}
-
-for (const [name, task] of Object.entries(tasks))
+for (const [name, task] of Object.entries(tinyTasks))
   it(`diagnoses the mistakes in the task "${name}"`, () => {
     const scripted = createTask(task);
     const results = Object.entries(task.mistakes).map(([mistake, change]) => {
-      const script = typeof change === 'string' ? change : task.solution.replace(change[0], () => change[1]);
-      const { diagnosis } = scripted.diagnoseScript(script);
+      const { diagnosis } = scripted.diagnoseScript(applyMistake(task, change));
       return `# ${mistake}\n${formatDiagnosis(diagnosis)}\n  ${formatPhrases(diagnosis?.what ?? [], loadTranslations('ko'))}`;
     });
     expectMasked(results.join('\n')).toMatchSnapshot();
