@@ -119,16 +119,14 @@ export const loadTutorials = (): readonly Tutorial[] =>
     })
     .sort((a, b) => a.order - b.order);
 
-/** Adapts content to the release that the user has chosen, and caches the result. */
+/** Adapts content to a release, by default the one that the user has chosen, and caches the result. */
 function createReleaseReader<Item>(
   read: () => readonly Item[],
   adapt: (item: Item, release: Release) => Item,
-): () => readonly Item[] {
+): (release?: Release) => readonly Item[] {
   const cache = new Map<Release, readonly Item[]>();
-  return () => {
-    const release = getChosenRelease();
-    return cache.getOrInsertComputed(release, () => read().map((item) => adapt(item, release)));
-  };
+  return (release = getChosenRelease()) =>
+    cache.getOrInsertComputed(release, () => read().map((item) => adapt(item, release)));
 }
 
 export const readTutorials = createReleaseReader(

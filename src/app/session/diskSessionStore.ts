@@ -140,7 +140,7 @@ export function createDiskSessionStore(
     incidents: () => readIncidentCatalog(),
     chosenRelease: getChosenRelease,
     findMissingVim: createMissingVimFinder(),
-    tutorials: () => readTutorials(),
+    tutorials: readTutorials,
     pages: () => readPages(),
     skills: () => readSkills(),
     translations: () => loadTranslations('en'),

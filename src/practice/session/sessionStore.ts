@@ -47,8 +47,8 @@ export interface SessionStore {
   chosenRelease?(): Release;
   /** Returns undefined if the user's computer has a real vim, which is the default. */
   findMissingVim?(): { installCommand: string } | undefined;
-  /** The tutorials, in teaching order. */
-  tutorials(): readonly Tutorial[];
+  /** The tutorials, in teaching order. They name the versions of `release`, or else of the chosen one. */
+  tutorials(release?: Release): readonly Tutorial[];
   /** The documentation pages. */
   pages(): readonly DocsPage[];
   skills(): readonly Skill[];

@@ -1,6 +1,7 @@
 // Lists the tutorials, and follows the user through the steps of one.
 
 import { Cluster } from '#cluster/index.ts';
+import { selectedReleaseOf } from '#cluster/state.ts';
 import { didYouMean } from '#lib/formats/editDistance.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { deepEqual } from '#lib/json.ts';
@@ -179,7 +180,7 @@ export class TutorialRunner {
    * action that runs the tutorial's commands, it can throw a `SandboxConflict`.
    */
   enter(id?: string): void {
-    const lab = this.find(id);
+    let lab = this.find(id);
     if (this.isBlocked(lab)) throw new SessionError(explainMissingVim(this.store));
     const progress = this.store.readProgress();
     this.tracker = undefined;
@@ -190,6 +191,7 @@ export class TutorialRunner {
       recordTutorialWork(this.store, lab.id, 0);
       const isStarted = tutorialStateOf(progress, lab.id) === 'started';
       const isResumed = isStarted && (!lab.hasOwnCluster || resumeTutorialCluster(this.store, lab));
+      if (isResumed && lab.hasOwnCluster) lab = this.findForCluster(lab);
       if (!isResumed && lab.hasOwnCluster) enterNewTutorialCluster(this.store, lab);
       if (!isResumed && !lab.hasOwnCluster) this.clearSandboxScreens();
       const position = tutorialPositionOf(progress, lab);
@@ -197,6 +199,12 @@ export class TutorialRunner {
       else this.openStep(lab, isResumed ? position.page : 1);
     });
     this.entered = lab;
+  }
+
+  /** The user may have chosen another version since the tutorial's cluster was created. */
+  private findForCluster(tutorial: Tutorial): Tutorial {
+    const release = this.store.withCluster(({ state }) => selectedReleaseOf(state));
+    return this.store.tutorials(release).find(({ id }) => id === tutorial.id) ?? tutorial;
   }
 
   private beginVisit({ id, hasOwnCluster }: Tutorial): void {

@@ -1,8 +1,9 @@
 // Tests that a tutorial with a profile runs on its own cluster, and that the saved sandbox survives it.
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { openLab } from '#app/cluster/index.ts';
 import { withLease } from '#app/cluster/lease.ts';
 import { TutorialWatcher } from '#app/cluster/tutorialWatcher.ts';
@@ -11,6 +12,7 @@ import { closeOrphanedCluster, createDiskSessionStore } from '#app/session/diskS
 import { isTutorial, loadLab } from '#practice/labs/index.ts';
 import { createLabWorld } from '#practice/runner/world.ts';
 import { Session } from '#practice/session/index.ts';
+import { currentRelease, previousRelease } from '#releases/index.ts';
 
 const source = `{kind: tutorial, id: own, order: 99, title: T, summary: T, minutes: 1, skills: [pods], drills: [d], lab: l,
   test: [t], kubernetes: current, profile: old, prepare: [kubectl create configmap prepared], steps: [
@@ -97,4 +99,18 @@ it('restores and skips steps on either cluster, and keeps the clock of the sandb
     { host: 'base', user: 'candidate', cwd: '/home/candidate', history: ['cd /tmp'] },
   ]);
   expect(withLease(lease, () => lease.due() - lease.cluster.now)).toBeGreaterThanOrEqual(0);
+});
+
+it('keeps the version of a started tutorial after another one was chosen', () => {
+  const { home, lease, session } = openOwnTutorial();
+  onTestFinished(() => void vi.unstubAllEnvs());
+  session.stop();
+  const { tutorial } = new Session(createDiskSessionStore(home, lease));
+  tutorial.enter('upgrade');
+  const started = tutorial.current().lab;
+  tutorial.enter('first');
+
+  vi.stubEnv('CKA_LAB_KUBERNETES', previousRelease(currentRelease).name);
+  tutorial.enter('upgrade');
+  expect(tutorial.current().lab).toBe(started);
 });
