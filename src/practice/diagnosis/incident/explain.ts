@@ -5,12 +5,12 @@ import { type Difference, isRestart, isSameSubject, sectionOf, signatureOf } fro
 import { classifyChange, explainChange, explainProof, explainSlip, testRepairs } from '../explain/ownChanges.ts';
 import type { Statement } from '../explain/statement.ts';
 import { phrase } from '../phrases.ts';
-import { typeRepair, typeUndoing } from '../repair/index.ts';
+import { createTypist, typeRepair, typeUndoing } from '../repair/index.ts';
 import { findNamesake, listMoves } from '../search/moves.ts';
 import { findLesson } from '../text/lessons.ts';
 import { describeOrigin } from '../text/origins.ts';
 import { namePlace } from '../text/places.ts';
-import { describeState } from '../text/states.ts';
+import { describeState, maxEditedLines } from '../text/states.ts';
 import { describeHarm, describePartialRepair, describeVerdict, judgeEdit } from '../text/verdicts.ts';
 import { applyEdits } from '../trial.ts';
 import type { Work } from '../types.ts';
@@ -147,7 +147,12 @@ export function explainIncident(verifier: Verifier, work: Work): Statement | und
   if (moved) return moved;
 
   const harm = findHarm(verifier, work, comparison);
-  if (harm?.kind === 'guess') return explainGuess(context, harm);
+  if (harm?.kind === 'guess') {
+    // In a file that was replaced as a whole, one setting may be all that is wrong.
+    const isRewritten = harm.edits.flatMap((edit) => (edit.type === 'lines' ? edit.mine : [])).length > maxEditedLines;
+    const corrected = isRewritten && explainSlip(createTypist(verifier), work, harm.edits);
+    return corrected || explainGuess(context, harm);
+  }
 
   const statement = explainSlip(verifier, work, listStrayChanges(comparison)) ?? (harm && explainHarm(context, harm));
   return comparison.faults.reduce((found, fault) => found ?? explainMissingRestart(context, fault), statement);

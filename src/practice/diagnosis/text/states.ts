@@ -27,7 +27,7 @@ import { formatPath, labelOf, namePlace, nameSubject } from './places.ts';
 
 const maxValueLength = 100;
 const maxQuotedLines = 3;
-const maxEditedLines = 30;
+export const maxEditedLines = 30;
 
 /** Uses YAML's flow style, and makes visible what a reader would overlook, such as a final newline. */
 export function formatValue(value: unknown): string {
