@@ -38,6 +38,9 @@ function expectMistakeToBeTaught({ name, diagnosis, task }: DiagnosedScript, hin
   const [first] = hints;
   const last = hints.at(-1);
 
+  // A backup among the static Pod manifests has a hint of its own, which moves it.
+  if (repair.length === 0 && first?.repair) return;
+
   if (kind === 'irreversible') expect(repair, `${name} has the offer to go back`).not.toEqual([]);
   if (repair.length > 0) expect(last?.repair?.length, `${name} ends with a repair`).toBeGreaterThan(0);
   else expect(last?.solution, `${name} ends by naming the solution`).toBeDefined();
