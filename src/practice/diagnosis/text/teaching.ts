@@ -15,7 +15,7 @@ import type { GradedState } from '../inputs.ts';
 import { listOpenChecks, selectPassages } from '../passages.ts';
 import type { ScriptStep } from '../scripts.ts';
 import type { Comparison } from '../search/comparison.ts';
-import type { Diagnosis, KnowledgeGap, Phrase } from '../types.ts';
+import type { Diagnosis, KnowledgeGap } from '../types.ts';
 import { hasValue } from '../words.ts';
 import { findReleaseChange } from './states.ts';
 

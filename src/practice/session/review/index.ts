@@ -1,11 +1,10 @@
 // The user's actions on recorded attempts: list, review, retry and delete them.
 
-import type { ClusterState } from '#cluster/index.ts';
 import { type Instant, runCancelable } from '#lib/sim/index.ts';
 import { reduceToFailure, withoutAnswer } from '../../diagnosis/phrases.ts';
 import { citeRequirement } from '../../diagnosis/text/requirements.ts';
 import type { CheckDiagnosis, DiagnosedScore, Diagnosis, DiagnosisResult } from '../../diagnosis/types.ts';
-import { type CheckResult, isCrossed, type Lab, type LabScore, sortFailures } from '../../labs/index.ts';
+import { isCrossed, type Lab, type LabScore, sortFailures } from '../../labs/index.ts';
 import {
   createEmptyProgress,
   type ExamRecord,
