@@ -189,7 +189,7 @@ function predictScript(start: ContainerStartContext, image: Image): ContainerPro
     changes: (until): FileChange[] => upTo(until).files.written.filter((change) => change.at <= until),
     waits: result.halted === 'input',
     asksNetwork: world.usesNetwork,
-    isClientLoop: result.halted === 'endless' && world.usesNetwork && !child && !hasSideEffects(world),
+    isClientLoop: world.isEndless && !result.ending && world.usesNetwork && !child && !hasSideEffects(world),
     outOfMemory: world.outOfMemory,
     sends: requestRatesOf(world),
     serves: child !== undefined,

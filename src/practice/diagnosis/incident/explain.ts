@@ -133,10 +133,12 @@ function explainMove({ verifier, work, comparison }: IncidentContext): Statement
   ]);
 }
 
-/** What the solution writes too is no slip. */
+/** What the solution writes too is no slip, and correcting a test Pod repairs nothing. */
 function listStrayChanges({ changes, needless, faults }: SolutionComparison): Difference[] {
   const strays = [...needless, ...faults.flatMap(({ own }) => own)];
-  return changes.filter((change) => strays.some((each) => isSameSubject(each, change)));
+  return changes.filter(
+    (change) => !change.subject.startsWith('Pod/') && strays.some((each) => isSameSubject(each, change)),
+  );
 }
 
 /** A wrong namespace and a slip are corrected where they are. That need not lead to the solution, so it needs a gain. */
