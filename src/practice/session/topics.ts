@@ -1,5 +1,5 @@
 // Turns the words of a command into one topic, or into an error that says how to go on.
-import { didYouMean, findSimilarName } from '#lib/formats/editDistance.ts';
+import { didYouMean, findTypo } from '#lib/formats/editDistance.ts';
 import { printable } from '#lib/formats/printable.ts';
 import { domains, findTopics, type Topic } from '../labs/index.ts';
 import { SessionError, type SessionStore } from './sessionStore.ts';
@@ -22,6 +22,6 @@ export function findTopic(store: TopicStore, text: string): Topic | undefined {
 export function suggestTopic(store: TopicStore, text: string, names: readonly string[]): string {
   const keywords = store.pages().flatMap((page) => (page.skills ? page.keywords : []));
   const topics = [...new Set([...store.skills().map(({ id }) => id), ...Object.keys(domains), ...keywords])];
-  const similar = findSimilarName(text.toLowerCase(), topics);
+  const similar = findTypo(text.toLowerCase(), topics);
   return didYouMean(text, names) || didYouMean(text, topics) || (similar ? ` Did you mean ${similar}?` : '');
 }

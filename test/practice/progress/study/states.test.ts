@@ -97,11 +97,12 @@ describe('the choice of a test', () => {
     'draws the same task for a seed and %s, as practice once it is seen',
     (subject) => {
       const student = createStudent();
-      const { task, isPractice } = student.progress.pickTest({ subject, seed: 7 });
+      const { task, topic, isPractice } = student.progress.pickTest({ subject, seed: 7 });
       expect(isPractice).toBe(false);
       student.attempt(task.id);
       expect(student.progress.pickTest({ subject, seed: 7 })).toEqual({
         task,
+        topic,
         isEvidence: false,
         isPractice: true,
         isRetest: false,
@@ -122,7 +123,7 @@ describe('the choice of a test', () => {
 
   it.each(['rbca', 'ca-rbac-subresource', 'gen-rbac-4-1', ''])('rejects the subject %j', (subject) => {
     expect(() => createStudent().progress.pickTest({ subject })).toThrow(
-      `No skill, family, domain or lab is named "${subject}".`,
+      `No topic, family or lab is named "${subject}".`,
     );
   });
 

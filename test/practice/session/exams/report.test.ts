@@ -149,7 +149,7 @@ it('says that a failed hard exam does not count', () => {
 
 it.each([20, 90])('gives a set with %i points no verdict and no pass mark', (score) => {
   const record: ExamRecord = { ...bad, exam: 'topic', title: 'New tasks: Helm', part: true, score };
-  const text = formatWholeReport(reportAfter(record), style);
+  const text = stripStyles(formatWholeReport(reportAfter(record), style));
 
   expect(text.split('\n').slice(1, 3)).toEqual([
     `${score} of 100 points, time 2:00:00 of 2:00:00`,
