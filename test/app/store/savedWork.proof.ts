@@ -287,7 +287,7 @@ describe('progress', () => {
     expect(write).toHaveBeenCalledOnce();
     const lines = readFileSync(join(home, 'progress/progress.json'), 'utf8').split('\n');
     expect(lines.map((line) => JSON.parse(line))).toEqual([
-      { 'cka-lab': 16, checksum: expect.any(Number), at: expect.any(Number) },
+      { 'cka-lab': 17, checksum: expect.any(Number), at: expect.any(Number) },
       new ProgressFile(home).read(),
     ]);
   });

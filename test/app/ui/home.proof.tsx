@@ -371,7 +371,7 @@ it('changes the experience, the date, the minutes and the language in the settin
   const { frame, type, deps } = await openHome(student, 80, 24);
   deps.listLanguages = () => new Map(['en', 'ko'].map((code) => [code, loadTranslations(code).format('language')]));
   deps.setLanguage = (code) => Object.assign(deps, { translations: loadTranslations(code) });
-  await type('g', `${keys.right}\t\x15\t20\t${keys.left}`);
+  await type('g', `${keys.right}\t\x15\t\t20\t${keys.left}`);
   await type('\r');
   expect(student.store.readProgress().goal).toEqual({ experience: 'exam-soon', minutes: 20 });
   expect(frame()).toMatch(/\n 오늘 할 일 ─.*\n 설정을 저장했습니다\./s);

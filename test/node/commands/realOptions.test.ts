@@ -125,7 +125,7 @@ it('apt-get update serves or fails every source', async () => {
     Reading package lists... Done
     E: Failed to fetch https://pkgs.k8s.io/core:/stable:/v1.30/deb/InRelease  403  Forbidden
     E: The repository 'https://pkgs.k8s.io/core:/stable:/v1.30/deb  InRelease' is not signed.
-    cka-lab: the repository https://pkgs.k8s.io/core:/stable:/v1.30/deb is not simulated. This is a limit of the lab. The lab serves pkgs.k8s.io/core:/stable: for v1.35, v1.36 and v1.37.
+    cka-lab: the repository https://pkgs.k8s.io/core:/stable:/v1.30/deb is not simulated. This is a limit of the lab. The lab serves pkgs.k8s.io/core:/stable: for v1.35, v1.36, v1.37 and v1.38.
     exit 100
     E: Malformed entry 1 in list file /etc/apt/sources.list.d/kubernetes.list (Suite)
     E: The list of sources could not be read.
