@@ -34,7 +34,7 @@ SUPPORT_URL="https://www.debian.org/support"
 BUG_REPORT_URL="https://bugs.debian.org/"
 `;
 
-export const formatRuntimeConfig = ({ images }: Release): string => `version = 3
+const formatRuntimeConfig = ({ images }: Release): string => `version = 3
 
 [plugins."io.containerd.cri.v1.images".pinned_images]
   sandbox = "registry.k8s.io/pause:${images.pause}"

@@ -19,13 +19,7 @@ import { lookUpImage } from '#node/containers/index.ts';
 import { kubelet } from '#node/kubelet/index.ts';
 import { baselineRelease, type Release } from '#releases/index.ts';
 import { buildProfileInitConfiguration } from './configuration.ts';
-import {
-  buildKernelConfigFiles,
-  buildNodeFiles,
-  buildUnpreparedHostFiles,
-  formatRuntimeConfig,
-  kubernetesAptFiles,
-} from './hostFiles.ts';
+import { buildKernelConfigFiles, buildNodeFiles, buildUnpreparedHostFiles, kubernetesAptFiles } from './hostFiles.ts';
 import { renderBalancerConfig } from './loadBalancer.ts';
 import type { Pki } from './pki.ts';
 import { type ClusterProfile, type ProfileNode, releaseOfProfile } from './profile.ts';
@@ -138,8 +132,6 @@ function otherHost(profile: ClusterProfile, node: ProfileNode, pki: Pki, now: In
     packages: packages(releaseOfProfile(profile)),
     processes: hollow && node.controlPlane ? controlPlanePrograms() : {},
     runtime: hollow ? 'hollow' : 'containerd',
-    // A hollow runtime never starts, so it does not load its file.
-    ...(hollow && { runtimeConfig: formatRuntimeConfig(releaseOfProfile(profile)) }),
   };
 }
 

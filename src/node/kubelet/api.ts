@@ -91,7 +91,7 @@ function connectToKubelet(
 }
 
 export function createKubeletApi(found: HostState | undefined, deps: KubeletApiDeps): KubeletApi {
-  const { now, sleeps = [], seed, client = unreachableClient, wake = () => {}, load, catchUp: gather, network } = deps;
+  const { now, sleeps = [], seed, client = unreachableClient, wake = () => {}, load, catchUp, network } = deps;
   const context = { now, sleeps, client, seed, network, runHostProgram: deps.runHostProgram };
   // Hollow nodes have no certificates.
   const caller = found?.runtime === 'hollow' ? undefined : deps.caller;
@@ -114,7 +114,7 @@ export function createKubeletApi(found: HostState | undefined, deps: KubeletApiD
       const host = connect(`containerLogs/${keyOf(pod)}/${container}`, pod);
       throwIfDenied(caller && logsAuthError(host, caller, pod.metadata.name, now));
       caller?.reportLogRequest(pod.spec.nodeName ?? '', true);
-      gather?.();
+      catchUp?.();
       return containerLogs(host, context, pod, container, query);
     },
     exec(pod, container, request) {

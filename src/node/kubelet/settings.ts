@@ -41,8 +41,9 @@ export function readKubeletConfigFile(host: HostState): string {
   return (path && readFile(host, path)) ?? '';
 }
 
-/** The configuration loaded at startup. */
-export const kubeletConfigOf = (host: HostState): KubeletConfig => configIn(host.kubeletConfig ?? '');
+/** The configuration loaded at startup, or the one that a kubelet would load if it has not started yet. */
+export const kubeletConfigOf = (host: HostState): KubeletConfig =>
+  configIn(host.kubeletConfig ?? readKubeletConfigFile(host));
 
 /** Looks up a setting by its flag name, then by its configuration field. */
 export const getKubeletSetting = (host: HostState, flag: DeclaredFlag<'kubelet'>, field: keyof KubeletConfig): Json =>

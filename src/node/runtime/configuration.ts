@@ -60,9 +60,9 @@ function interpretConfig(file: TomlTable): ContainerdConfig {
 /** Parsed configurations by file contents, cached because they are read constantly and rarely change. */
 const configCache = new Map<string, ContainerdConfig>();
 
-/** Returns the configuration as of containerd's last start. */
+/** Returns the configuration as of containerd's last start, or the file's if it has not started yet. */
 export function getContainerdConfig(host: HostState): ContainerdConfig {
-  const source = host.runtimeConfig ?? '';
+  const source = host.runtimeConfig ?? readFile(host, path) ?? '';
   let found = configCache.get(source);
   if (!found) {
     try {
