@@ -142,7 +142,7 @@ describe('with metrics', () => {
     };
     autoscale({ metrics: [memory, container] });
     pass(16);
-    expect(targets()).toMatch(/^memory: \d+k?\/100Mi, cpu: 1%\/60%$/);
+    expect(targets()).toMatch(/^memory: \d+Ki\/100Mi, cpu: 1%\/60%$/);
     expect(said()[0]).toBe('AbleToScale True ReadyForNewScale: recommended size matches current size');
   });
 

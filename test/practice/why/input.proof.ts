@@ -195,8 +195,8 @@ describe('without a failure', () => {
   });
 
   it.each([
-    ['rbac', 2, 'kubectl get pods -n studio --as=mia'],
-    ['rbac', 3, 'kubectl create role pod-reader --verb=get,list --resource=pods; kubectl run stray --image=nginx:nope'],
+    ['rbac', 1, 'kubectl get pods -n studio --as=mia'],
+    ['rbac', 2, 'kubectl create role pod-reader --verb=get,list --resource=pods; kubectl run stray --image=nginx:nope'],
     ['rbac', 12, 'kubectl create rolebinding uploader -n studio --clusterrole=edit --user=uploader'],
     ['first', 6, 'for node in node02 node01; do kubectl drain $node --ignore-daemonsets --delete-emptydir-data; done'],
   ])('explains only the present in the tutorial %s, step %i', (id, page, line) => {
@@ -208,8 +208,10 @@ describe('without a failure', () => {
     store.forgetFailure = () => {
       failure = undefined;
     };
-    store.changeProgress((draft) => saveTutorialPosition(draft, tutorial.find(id), positionAt(page - 1)));
-    tutorial.skipStep();
+    if (page > 1) {
+      store.changeProgress((draft) => saveTutorialPosition(draft, tutorial.find(id), positionAt(page - 1)));
+      tutorial.skipStep();
+    }
     const command = commandOnHost('base', line);
     store.withCluster((cluster) => {
       const { status, output } = traceCommand(cluster, command);

@@ -149,12 +149,12 @@ describe('a lab from confirmation to cleanup', () => {
       user: 'ada',
       nodes: 3,
       images: ['nginx:1.29'],
-      made: [
+      setupObjects: [
         { resource: 'namespaces', name: 'shop' },
         { resource: 'deployments.apps', namespace: 'shop', name: 'till' },
         { resource: 'clusterroles.rbac.authorization.k8s.io', name: 'cashier' },
       ],
-      asked: [{ resource: 'clusterroles.rbac.authorization.k8s.io', name: 'till-reader' }],
+      taskObjects: [{ resource: 'clusterroles.rbac.authorization.k8s.io', name: 'till-reader' }],
     });
     expect(written).toEqual([]);
   });
