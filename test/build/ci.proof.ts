@@ -57,7 +57,8 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
     expect(runCi({ numFailedTests: 1 }, { DELAY: '1', SMOKE: '1' })).toEqual([
       'failed: 1 in npm run test',
       'failed: npm run smoke --',
-      '11 passed, 2 failed',
+      'failed: npm run smoke --',
+      '11 passed, 3 failed',
       1,
     ]);
   });
@@ -65,7 +66,7 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
   it('passes with a skipped test that has a reason', () => {
     expect(runCi(skipTest('no two tracked files differ only in case'))).toEqual([
       'skipped: test/build/fileNames.test.ts > no two tracked files differ only in case (It needs a Git clone.)',
-      '12 passed, 0 failed, 1 skipped',
+      '13 passed, 0 failed, 1 skipped',
       0,
     ]);
   });
@@ -74,7 +75,7 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
     expect(runCi(skipTest('another'))).toEqual([
       'skipped: test/build/fileNames.test.ts > another (not allowed)',
       'failed: tests were skipped without a reason in .ci/allowed-skips.json',
-      '12 passed, 1 failed, 1 skipped',
+      '13 passed, 1 failed, 1 skipped',
       1,
     ]);
   });
@@ -85,11 +86,11 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
       testResults: [{ name: '/a/test/a.proof.ts', assertionResults: [{ fullName: 'b', status: 'skipped', tags }] }],
     });
 
-    expect(runCi(skipProof(['diagnoses', 'nightly']))).toEqual(['12 passed, 0 failed', 0]);
+    expect(runCi(skipProof(['diagnoses', 'nightly']))).toEqual(['13 passed, 0 failed', 0]);
     expect(runCi(skipProof(['diagnoses']))).toEqual([
       'skipped: test/a.proof.ts > b (not allowed)',
       'failed: tests were skipped without a reason in .ci/allowed-skips.json',
-      '12 passed, 1 failed, 1 skipped',
+      '13 passed, 1 failed, 1 skipped',
       1,
     ]);
   });
@@ -97,7 +98,7 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
   it('fails if it cannot install the real programs', () => {
     expect(runCi({}, { UNAVAILABLE: 'etcd' })).toEqual([
       'failed: cannot install the real programs with micromamba',
-      '12 passed, 1 failed',
+      '13 passed, 1 failed',
       1,
     ]);
   });

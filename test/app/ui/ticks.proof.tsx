@@ -389,7 +389,7 @@ describe('a check', () => {
   });
 
   it('waits for the running job, however long it takes', async () => {
-    const { run, fixture, type, jobs, panel, listReused } = await openCountingLab();
+    const { run, fixture, type, jobs, frame, listReused } = await openCountingLab();
     jobs.isHeld = true;
     await run(create('small'));
     await type(keys.f2);
@@ -397,7 +397,8 @@ describe('a check', () => {
 
     fixture.wait(20);
     jobs.isHeld = false;
-    await waitUntil(() => panel() === 'Check');
+    // The panel of the wait has the same title as the result.
+    await waitUntil(() => /Found +small/.test(frame()));
     expect(listReused()).toEqual([true]);
   });
 

@@ -11,6 +11,7 @@ import type { CheckResult, Lab } from '#practice/labs/index.ts';
 import type { Opened } from '#practice/progress/index.ts';
 import type { PreparedLabCluster } from '#practice/runner/prepare.ts';
 import { chooseHints } from '#practice/session/hints/choose.ts';
+import { describeFault } from '#practice/session/hints/sources/fault.ts';
 import { formatHint } from '#practice/session/hints/text.ts';
 import type { Hint } from '#practice/session/hints/types.ts';
 import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
@@ -82,7 +83,10 @@ function expectGrowth(hints: readonly string[]): void {
 export function expectIncidentHintsToGrow(lab: Lab, start: PreparedLabCluster): void {
   expectGrowth(readHints(lab, start));
   // These apply if the chain of `why` reaches no cause.
-  for (const { hints } of lab.incident?.faults ?? []) expectGrowth(hints);
+  for (const fault of lab.incident?.faults ?? []) {
+    const { way, cause } = describeFault({ lab, words: loadTranslations('en') }, fault);
+    expectGrowth([...way, cause].map((hint) => hint?.text ?? ''));
+  }
 }
 
 /** Asks for hints at the start, after a change that gets no diagnosis, and whenever the solution has gained a check. */
