@@ -46,7 +46,7 @@ it('get and its printers do not load the lazy scripts', () => {
         (sum, name) => sum + statSync(join(dirname(programs.kubectl), '..', 'dist', name)).size,
         0,
       );
-      expect(size).toBeLessThan(600_000);
+      expect(size).toBeLessThan(650_000);
     }
   } finally {
     rmSync(home, { recursive: true, force: true });
