@@ -117,7 +117,7 @@ step:
   inEditor: '{time}에 편집기에서'
 origin:
   set: '{action} 설정했습니다.'
-  setBoth: '{action} 두 값을 설정했습니다.'
+  setBoth: '{action} 이 값들을 설정했습니다.'
   viaFile: '{action} {file} 파일에 이 값을 썼고, {step}이 그 파일을 읽었습니다.'
   result: '{step}의 결과입니다.'
   created: '{action} 생성했습니다.'

@@ -18,11 +18,11 @@ const volatileLine =
   /^\s*(- )?(resourceVersion|uid|generation|observedGeneration|\w+Time(stamp)?|[\w./-]+\/(revision|restartedAt)):|^\s*\{"apiVersion"|[A-Za-z\d+/]{60}/;
 
 /** From this depth on, a hunk names its field even if its context is unique, because the indentation is hard to judge. */
-const namedDepth = 3;
+const defaultNamedDepth = 3;
 
 const splitLines = (text: string): string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
 
-const isItem = (line: string): boolean => /^ *- /.test(line);
+export const isItem = (line: string): boolean => /^ *- /.test(line);
 
 /** In YAML, the dash of a list item may have the indentation of the list's key, but is nested in it. */
 export const depthOf = (line: string): number => line.search(/\S/) + (isItem(line) ? 0.5 : 0);
@@ -98,7 +98,12 @@ function groupChanges(changes: readonly Change[], context: number): Change[][] {
 }
 
 /** Returns the header and the lines of a hunk, or undefined if they do not locate it. */
-function formatHunk(lines: readonly string[], group: readonly Change[], context: number): string[] | undefined {
+function formatHunk(
+  lines: readonly string[],
+  group: readonly Change[],
+  context: number,
+  namedDepth: number,
+): string[] | undefined {
   const isStable = (at: number): boolean => lines[at] !== undefined && !volatileLine.test(lines[at]);
   const first = group[0]?.start ?? 0;
   const last = group.at(-1)?.end ?? 0;
@@ -129,12 +134,12 @@ const maxContext = 8;
  * Each line starts with a space, `-` or `+`. A hunk starts with `@@`, followed by its YAML field if that helps to find it.
  * The first hunk has no header unless it names a field.
  */
-export function diffEdit(before: string, after: string): string[] {
+export function diffEdit(before: string, after: string, namedDepth = defaultNamedDepth): string[] {
   const lines = splitLines(before);
   const edited = splitLines(after);
   const changes = listChanges(lines, edited);
   for (let context = 1; context <= maxContext; context++) {
-    const hunks = groupChanges(changes, context).map((group) => formatHunk(lines, group, context));
+    const hunks = groupChanges(changes, context).map((group) => formatHunk(lines, group, context, namedDepth));
     if (hunks.every((hunk) => hunk !== undefined)) return hunks.flat().filter((line, i) => i > 0 || line !== '@@');
   }
   return [...lines.map((line) => `-${line}`), ...edited.map((line) => `+${line}`)];

@@ -43,7 +43,7 @@ investigation: |
   ssh __OTHER_NODE__ grep nameserver /etc/resolv.conf
   ssh __NODE__ grep nameserver /etc/resolv.conf
 repair: |
-  # Use systemd-resolved again
+  # Point /etc/resolv.conf at systemd-resolved (127.0.0.53) again
   ssh __NODE__ sudo sed -i s/10.9.0.53/127.0.0.53/ /etc/resolv.conf
 also:
   - ssh __NODE__ sudo ln -sf /run/systemd/resolve/stub-resolv.conf /etc/resolv.conf

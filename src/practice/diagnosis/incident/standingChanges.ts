@@ -35,8 +35,8 @@ export function describeChanges(verifier: Verifier, work: Work, group: readonly 
   const last = shown.at(-1);
   const origin = last && traceWriter(work, last);
   // The parts of a file that was replaced as a whole all have the same sentence.
-  const distinct = new Map(states.map((state) => [JSON.stringify(state), state])).values();
-  return [...distinct, ...(origin ? describeOrigin(verifier, origin, last) : [])];
+  const distinct = [...new Map(states.map((state) => [JSON.stringify(state), state])).values()];
+  return [...distinct, ...(origin ? describeOrigin(verifier, origin, last, distinct.length > 1) : [])];
 }
 
 /** Scratch objects are rarely the reason, and a change whose undoing reopens a fault is a workaround or the user's own route. */

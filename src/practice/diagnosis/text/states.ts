@@ -2,7 +2,7 @@
 import { deepEqual, isObject } from '#lib/json.ts';
 import type { HostState } from '#linux/host/state.ts';
 import { hasChangedOnDisk, readUnitDefinition } from '#linux/host/unitFiles.ts';
-import { diffEdit } from '../../walkthrough/editDiff.ts';
+import { diffEdit, isItem } from '../../walkthrough/editDiff.ts';
 import { isCredentials } from '../compare/credentials.ts';
 import {
   type Difference,
@@ -189,10 +189,11 @@ function describeLines(view: GradedState, difference: LinesDifference): Phrase {
     return phrase(key ? 'state.noLineWith' : 'state.noLine', { subject, key: asCode(key ?? '') });
   }
 
-  // A line of a manifest, such as `path: /srv`, says little without its field.
+  // A line of a manifest, such as `path: /srv`, says little without its field. A list item needs it at any depth.
   const text =
     (/\.ya?ml$/.test(difference.subject) && !line.includes('--') && findFile(view.state, difference)?.text) || '';
-  const section = text && /^@@ (?:spec\.)?(.+)/.exec(diffEdit(text, applyLines(text, [difference]))[0] ?? '')?.[1];
+  const [header = ''] = text ? diffEdit(text, applyLines(text, [difference]), isItem(line) ? 1 : undefined) : [];
+  const section = /^@@ (?:spec\.)?(.+)/.exec(header)?.[1];
   const code = quoteDifference(line, reference);
   const params = { subject, line: section ? phrase('subject.setting', { code, section: asCode(section, 120) }) : code };
   return isShifted(line) ? phrase('state.indentation', params) : phrase('state.line', params, 'value');

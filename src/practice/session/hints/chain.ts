@@ -17,8 +17,10 @@ export interface ChainHints {
   way: Hint | undefined;
   /** The other links, and the cause. */
   cause: Hint;
-  /** Single parts of both, as Markdown. `error` shows `errorCommand`, and is empty if no link prints an error. */
-  brief: { symptom: string; error: string; errorCommand: string; cause: string; place: string };
+  /** Single parts of both, as Markdown. `error` is empty if no link prints an error. */
+  brief: { symptom: string; error: string; cause: string; place: string };
+  /** The command that `error` shows, if it runs on the base host. */
+  errorCommand: string | undefined;
 }
 
 /** A shorter pattern, such as that of a number, matches too many lines. */
@@ -55,10 +57,10 @@ export function describeChain(
     key,
     way: trail ? { topic: 'where', text: trail, ids: [`${key} way`], ...evidence } : undefined,
     cause: { topic: 'cause', text: joinParagraphs([links.join(' '), answer]), ids: [`${key} cause`] },
+    errorCommand: error?.host === base ? error.command : undefined,
     brief: {
       symptom: first ? say(first) : '',
       error: error ? show(error, 'command') : '',
-      errorCommand: error?.command ?? '',
       cause: cause ? escapeText(formatFullSentence(cause.text, words)) : '',
       place: cause ? escapeText(words.format('why.hints.place', { where: formatWhere(cause.where, words) })) : '',
     },

@@ -59,7 +59,7 @@ export function orderHints(context: TaskContext, found: HintSteps): HintSeries {
   const steps = followsResult ? continueResult(found) : found;
   const isDifferenceShown = opened.diagnosisShown === steps.key || (followsResult && steps.way.length > 0);
   const ordered = omitRepetitions(listSteps(steps, isDifferenceShown));
-  const hints = steps.isSlip ? ordered : addReading(context, ordered, steps.fault);
+  const hints = steps.isSlip || steps.isUndoing ? ordered : addReading(context, ordered, steps.fault);
 
   const last = hints.at(-1);
   const needsSolution = last && !last.repair && lab.solution.trim() !== '';

@@ -64,6 +64,8 @@ export interface HintSteps {
   fault?: Pick<PlannedFault, 'passage' | 'symptomPassage'> | undefined;
   /** A slip needs only its correction. */
   isSlip?: boolean;
+  /** The passages of an incident are about its faults, and not about a change that the user has to undo. */
+  isUndoing?: boolean;
 }
 
 /** By the name of the search. Plain JSON. */

@@ -11,8 +11,8 @@ import { generateIncident } from '#practice/labs/incidents/generate.ts';
 import { symptomNames } from '#practice/labs/incidents/symptoms.ts';
 import type { CheckResult, Lab } from '#practice/labs/index.ts';
 import { findHintSteps } from '#practice/session/hints/choose.ts';
-import { orderHints } from '#practice/session/hints/order.ts';
-import type { HintContext } from '#practice/session/hints/types.ts';
+import { findNextHint, orderHints } from '#practice/session/hints/order.ts';
+import type { HintContext, HintSeries } from '#practice/session/hints/types.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { sampleDiagnosis } from '../../diagnosis/sample.ts';
 import { initialClusterState } from '../../labs/learner.ts';
@@ -25,7 +25,7 @@ const failure = (id: string): CheckResult => ({
   findings: [{ expected: 'success', found: 'an error' }],
 });
 
-function readHints(lab: Lab, changes: Partial<HintContext> = {}): string {
+function chooseSeries(lab: Lab, changes: Partial<HintContext>): HintSeries {
   const context: HintContext = {
     ...{ lab, results: [failure('works')], pages: [], diagnosis: undefined, hasStarted: true, isChecked: false },
     opened: {} as HintContext['opened'],
@@ -36,9 +36,11 @@ function readHints(lab: Lab, changes: Partial<HintContext> = {}): string {
     ...changes,
     searches: { chain: {}, ...changes.searches },
   };
-  const { hints } = orderHints(context, findHintSteps(context) ?? expect.unreachable());
-  return hints.map(formatWholeHint).join('\n---\n');
+  return orderHints(context, findHintSteps(context) ?? expect.unreachable());
 }
+
+const readHints = (lab: Lab, changes: Partial<HintContext> = {}): string =>
+  chooseSeries(lab, changes).hints.map(formatWholeHint).join('\n---\n');
 
 const lab: Lab = {
   ...(readLabs()[0] as Lab),
@@ -150,6 +152,28 @@ describe('an incident', () => {
 
       \`\`\`bash
       kubectl get nodes
+      \`\`\`"
+    `);
+  });
+
+  it('does not repeat the method for the next fault with the same symptom', () => {
+    const seriesOf = (id: string) => chooseSeries(createIncident(id), follow(id));
+    const read = seriesOf('kubelet-flag').hints.flatMap(({ ids = [] }) => ids);
+    expect(['kubelet-server-ca', 'cronjob-suspended'].map((id) => findNextHint(seriesOf(id), read))).toEqual([1, 0]);
+  });
+
+  it("shows the layer's command if the chain only repeats the request of the first hint", () => {
+    const incident = createIncident('ingress-class');
+    const { results, searches } = follow('ingress-class');
+    const text = { key: 'hints.setting', params: {} };
+    const request = { text, host: 'base', command: 'curl -si 172.30.1.200:80/', printsError: true };
+    const found = { chain: { found: { steps: [request], cause: null } } };
+
+    const [, layer] = chooseSeries(incident, { results, hasStarted: false, searches: { ...searches, ...found } }).hints;
+    expect(layer?.text.split('\n\n').at(-1)).toMatchInlineSnapshot(`
+      "\`\`\`bash
+      kubectl get ingresses,ingressclasses -n grocery
+      kubectl get services,endpointslices -n grocery -o wide
       \`\`\`"
     `);
   });

@@ -89,6 +89,17 @@ it('undoes a change on a host, and restarts its reader', nightly, () => {
   expectMasked(followToTheEnd(guess('cronjob-suspended', script))).toMatchSnapshot();
 });
 
+it('names the list of a changed item', () => {
+  const script =
+    'ssh node01 "sudo sed -i s/10.96.0.10/10.96.0.53/ /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet"';
+  expectMasked(guess('cronjob-suspended', script).readHints()).toMatchSnapshot();
+});
+
+it('corrects the one wrong setting of a file that was replaced as a whole', () => {
+  const script = `ssh node02 'containerd config default | sudo tee /etc/containerd/config.toml; sudo systemctl restart containerd'`;
+  expectMasked(new Guesser(createIncident({ level: 1, seed: 338945 }), script).readHints()).toMatchSnapshot();
+});
+
 describe('a right step that shows no gain yet', () => {
   const readHints = (level: 2 | 3, seed: number, script: string): string =>
     new Guesser(createIncident({ level, seed }), script).readHints();

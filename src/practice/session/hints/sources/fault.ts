@@ -18,14 +18,14 @@ export function describeCause(
 ): HintSteps {
   return {
     key,
-    way: way.map((hint, i) => ({ ...hint, topic: 'where', ids: [`${key} way ${i + 1}`] })),
+    way: way.map((hint, i) => ({ ids: [`${key} way ${i + 1}`], ...hint, topic: 'where' })),
     cause: { topic: 'cause', text: cause, ids: [`${key} cause`] },
     solution: offerRepairOf(lab, fault),
     fault,
   };
 }
 
-/** It is the same for every fault with this symptom, so a user can derive it from the ticket. */
+/** It is the same for every fault with this symptom, so a user can derive it from the ticket, and gets it only once. */
 function describeMethod({ incident }: Lab, { firstLook }: PlannedFault, words: Translations | undefined): Hint[] {
   if (!firstLook) return [];
 
@@ -34,18 +34,24 @@ function describeMethod({ incident }: Lab, { firstLook }: PlannedFault, words: T
   const report =
     hasOtherReport && words?.format('why.hints.report', { symptom: words.format(`why.hints.symptoms.${symptom}`) });
   const method = [report, words?.format(`why.hints.methods.${symptom}`)].filter(Boolean).join(' ');
-  return [{ text: joinParagraphs([method, fence(command, 'bash')]) }];
+  return [{ text: joinParagraphs([method, fence(command, 'bash')]), ids: [`method ${symptom}`] }];
 }
+
+/** The chain sends the application's request with other flags than the ticket. */
+const repeatsFirstLook = ({ firstLook }: PlannedFault, command = ''): boolean =>
+  command === firstLook?.command || [command, firstLook?.command].every((each) => each?.startsWith('curl '));
 
 /** `chain` ends at the place of this fault. */
 export function describeFault(context: FaultContext, fault: PlannedFault, chain?: ChainHints): HintSteps {
   const { lab, words, hasStarted } = context;
   const { hints, evidence } = fault;
-  const { way, brief } = chain ?? {};
+  const { way, brief, errorCommand } = chain ?? {};
+  const key = `fault ${fault.id}`;
   const method = describeMethod(lab, fault, words);
   // Without an error, the first link may already be the faulty setting.
-  const isLive = brief?.error && brief.errorCommand !== fault.firstLook?.command;
-  const layer = joinParagraphs(isLive ? [brief.symptom, hints[0], brief.error] : hints.slice(0, -1));
+  const symptom = brief?.error && brief.symptom;
+  const isLive = brief?.error && !repeatsFirstLook(fault, errorCommand);
+  const layer = joinParagraphs([symptom, ...(isLive ? [hints[0], brief.error] : hints.slice(0, -1))]);
 
   // Without a chain, no place is known. The command that shows the faulty setting takes its part.
   const setting = evidence.run.trim();
@@ -60,8 +66,8 @@ export function describeFault(context: FaultContext, fault: PlannedFault, chain?
   return describeCause(
     context,
     fault,
-    `fault ${fault.id}`,
-    [...method, { ...way, text: layer }],
+    key,
+    [...method, { ...way, text: layer, ids: [`${key} layer`] }],
     joinParagraphs(cause),
   );
 }

@@ -49,7 +49,7 @@ function followStandingChanges(context: HintContext, rest: () => HintSteps, obst
 
   const { key, what, repair } = standing;
   const differs = escapeText(formatPhrases(what, context.words));
-  if (repair.length > 0) return { key, way: [], differs, repair };
+  if (repair.length > 0) return { key, way: [], differs, repair, isUndoing: true };
 
   const steps = rest();
   return { ...steps, key, differs, cause: steps.cause && { ...steps.cause, ids: [`${key} what`] } };
@@ -126,7 +126,7 @@ export function followIncident(context: HintContext): HintSteps {
   if (diagnosis?.repair.length) {
     const { key, repair, isGuess } = diagnosis;
     return isGuess
-      ? { key, way: [], differs: describeDifference(diagnosis, words), repair }
+      ? { key, way: [], differs: describeDifference(diagnosis, words), repair, isUndoing: true }
       : followOwnWork(context, diagnosis);
   }
 
