@@ -155,9 +155,9 @@ steps:
         conditions:
           - {that: 'object.spec.?holderIdentity.orValue("").startsWith("controlplane_")', expect: first}
     explanation: >-
-      The second scheduler remained the leader for as long as it renewed the Lease. Now the scheduler on controlplane is
-      the leader again. In a highly available cluster with three control plane nodes, the same failover happens whenever
-      the leader's node restarts.
+      The scheduler on controlplane is the leader again. With three control plane nodes, the same failover happens
+      whenever the leader's node restarts. Without any working scheduler, new Pods stay `Pending` and have no events. In
+      that case, read `kubectl logs -n kube-system kube-scheduler-controlplane`, and correct the flag in its manifest.
   - id: controllers
     title: Stop the controllers
     live: components
@@ -232,7 +232,8 @@ steps:
           - {that: 'objects.filter(p, p.status.phase == "Running").size() == 3', expect: recreated}
     explanation: >-
       The Pods are back. The controller was not running when they were deleted, but it does not depend on seeing each
-      change. It compares the desired state with the current state, and corrects any difference.
+      change. It compares the desired state with the current state, and corrects any difference. If a component has no
+      Pod at all, look for its manifest with `sudo find /etc/kubernetes -name '*.yaml'`.
   - id: service
     title: Expose the Pods with a Service
     text: Next, follow the traffic of a Service. Expose the Deployment `hello` on port 80.

@@ -113,7 +113,8 @@ steps:
     explanation: >-
       CoreDNS reads the Corefile, which is stored in the ConfigMap `coredns`. Each directive in it enables a plugin:
       `kubernetes` resolves the names of Services, `forward` sends other names to another DNS server, and `hosts`
-      defines fixed names. `forwards` is a typo.
+      defines fixed names. `forwards` is a typo. The default Corefile also has `errors`, `health`, `ready`,
+      `prometheus`, `cache`, `loop`, `reload` and `loadbalance`.
   - id: corefile
     title: Fix the Corefile
     text: Correct the directive in the ConfigMap `coredns`. Then wait until the CoreDNS Pods are ready.

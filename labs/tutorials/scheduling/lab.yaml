@@ -147,7 +147,7 @@ steps:
           - {that: 'taints(object).exists(t, t.key == "team" && t.value == "search" && t.effect == "NoSchedule")', expect: taint}
     explanation: >-
       The effect `NoSchedule` applies only to new Pods, so `indexer` keeps running. `NoExecute` would also evict running
-      Pods. The control plane node has a `NoSchedule` taint too, which is why your Pods never run there.
+      Pods. This cluster's control plane node has a `NoSchedule` taint too, which is why your Pods do not run there.
   - id: repelled
     title: Replace the Pod
     live: components

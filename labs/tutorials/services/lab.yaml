@@ -38,7 +38,7 @@ steps:
       `wget -qO- URL` sends a request and prints the response. Run it in the Pod `visitor`, with the URL
       `http://ADDRESS:8080` and the address of one `menu` Pod.
     hints:
-      - Put the command after `kubectl exec visitor --`.
+      - '`kubectl get pods -o wide` shows the address. Put the command after `kubectl exec visitor --`.'
     solution: |-
       address=$(kubectl get pods -l app=menu -o jsonpath='{.items[0].status.podIP}')
       kubectl exec visitor -- wget -qO- http://$address:8080

@@ -37,8 +37,8 @@ steps:
     output: ['^tickets-\S+ +0/1 +(ErrImagePull|ImagePullBackOff)']
     explanation: >-
       The nodes are `Ready`, but the `tickets` Pod is not. Its STATUS tells you where to look. For `Pending`,
-      `ErrImagePull`, or `ImagePullBackOff`, no container has run yet, so read the events. For `Error` or
-      `CrashLoopBackOff`, the container started and exited, so read the logs.
+      `ErrImagePull`, `ImagePullBackOff`, or `CreateContainerConfigError`, no container has run yet, so read the events.
+      For `Error` or `CrashLoopBackOff`, the container started and exited, so read the logs.
     diagram: |
       Pending, ImagePullBackOff ──> kubectl describe
       Error, CrashLoopBackOff ────> kubectl logs
@@ -144,7 +144,8 @@ steps:
     output: ['^Selector: +app=ticket', '^Endpoints:']
     explanation: >-
       The Service has no endpoints. Its selector is `app=ticket`, but the Pod's label is `app=tickets`. If there had been
-      endpoints, the next thing to compare would be the Service's target port and the port of the application.
+      endpoints, the next thing to compare would be the Service's target port and the port of the application. If a
+      request returns HTTP 502, a proxy could not reach the Service behind it, so check every Service on the path.
   - id: selector
     title: Fix the Service and verify
     live: connection

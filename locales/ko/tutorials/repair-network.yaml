@@ -61,7 +61,8 @@ steps:
     explanation: >-
       CoreDNS는 `coredns` 컨피그맵에 저장된 Corefile을 읽습니다. 각 지시어는 플러그인을 활성화합니다. `kubernetes`는
       서비스 이름을 해석하고, `forward`는 그 밖의 이름을 다른 DNS 서버로 보내며, `hosts`는 고정된 이름을 정의합니다.
-      `forwards`는 오타입니다.
+      `forwards`는 오타입니다. 기본 Corefile에는 `errors`, `health`, `ready`, `prometheus`, `cache`, `loop`, `reload`,
+      `loadbalance`도 있습니다.
   corefile:
     title: Corefile 수정하기
     text: >-

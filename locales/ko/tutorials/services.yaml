@@ -17,7 +17,7 @@ steps:
       `wget -qO- URL`은 요청을 보내고 응답을 출력합니다. `visitor` 파드에서 이 명령을 실행하세요. URL은
       `http://주소:8080`이며, 주소는 `menu` 파드 중 하나의 것입니다.
     hints: >-
-      `kubectl exec visitor --` 뒤에 명령을 쓰세요.
+      주소는 `kubectl get pods -o wide`로 확인합니다. `kubectl exec visitor --` 뒤에 명령을 쓰세요.
     explanation: >-
       파드가 응답했습니다. 모든 파드는 노드나 네임스페이스와 관계없이 하나의 네트워크를 공유합니다. 이 네트워크는
       네트워크 플러그인이 제공하며, 이 클러스터에서는 Flannel입니다. 같은 노드의 파드는 브리지로, 노드끼리는 터널로

@@ -16,8 +16,8 @@ steps:
       `kubectl get`을 두 번 사용하세요.
     explanation: >-
       노드는 `Ready`이지만 `tickets` 파드는 준비되지 않았습니다. STATUS를 보면 어디를 조사할지 알 수 있습니다.
-      `Pending`, `ErrImagePull`, `ImagePullBackOff`는 컨테이너가 아직 실행되지 않은 것이므로 이벤트를 읽으세요.
-      `Error`나 `CrashLoopBackOff`는 시작 후 종료된 것이므로 로그를 읽으세요.
+      `Pending`, `ErrImagePull`, `ImagePullBackOff`, `CreateContainerConfigError`는 컨테이너가 아직 실행되지 않은 것이므로
+      이벤트를 읽으세요. `Error`나 `CrashLoopBackOff`는 시작 후 종료된 것이므로 로그를 읽으세요.
   events:
     title: 이벤트 읽기
     text: 컨테이너가 시작된 적이 없으므로 로그도 없습니다. 파드의 이벤트에서 실패 항목을 찾으세요.
@@ -77,7 +77,8 @@ steps:
       수 있습니다.
     explanation: >-
       서비스에 엔드포인트가 없습니다. 셀렉터는 `app=ticket`인데 파드의 레이블은 `app=tickets`입니다. 엔드포인트가
-      있었다면 다음으로 서비스의 대상 포트와 애플리케이션의 포트를 비교합니다.
+      있었다면 다음으로 서비스의 대상 포트와 애플리케이션의 포트를 비교합니다. 요청이 HTTP 502를 반환하면 프록시가 그
+      뒤의 서비스에 연결하지 못한 것이므로, 경로에 있는 모든 서비스를 확인하세요.
   selector:
     title: 서비스 수정하고 확인하기
     text: 셀렉터를 바로잡고 테스트를 반복하세요.
