@@ -85,6 +85,7 @@ it('every link between documents leads to a file and a heading', () => {
     'CONTRIBUTING.md',
     'labs/README.md',
     'labs/tutorials/README.md',
+    'src/practice/families/README.md',
     ...pages,
   ].flatMap((page) =>
     [...readText(page).matchAll(/\]\((?!https:)([^)#\s]*)(?:#([^)]+))?\)/g)].flatMap(([link, file, anchor]) => {

@@ -1,4 +1,4 @@
-// The goal `resize`: change the resources of a running Pod in place. CONTRIBUTING.md uses it as its example.
+// The goal `resize`: change the resources of a running Pod in place. The README of the families uses it as its example.
 import { protectObjects } from '../checks.ts';
 import { appImage, drawTaskApp, type TaskApp } from '../deployment.ts';
 import { kubernetesDocs } from '../docs.ts';
