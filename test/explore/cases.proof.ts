@@ -22,6 +22,19 @@ describe('example', { tags: ['nightly'] }, () => {
     if (property.examples !== 'all') for (const example of property.examples) defineCase(property, ...example);
 });
 
+/** Of a property whose cases take at least this many seconds, CI runs only the newest regression. */
+const slowSeconds = 5;
+
 describe('regression', () => {
-  for (const { property, subject, seed } of readRegressions()) defineCase(getProperty(property), subject, seed);
+  const regressions = readRegressions();
+  for (const regression of regressions) {
+    const property = getProperty(regression.property);
+    const isNewest = regression === regressions.findLast((each) => each.property === property.name);
+    defineCase(
+      property,
+      regression.subject,
+      regression.seed,
+      isNewest || property.seconds < slowSeconds ? [] : ['nightly'],
+    );
+  }
 });

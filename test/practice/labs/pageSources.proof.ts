@@ -1,4 +1,5 @@
 // Compares the official pages below the passages with those that their tasks cite with a search term.
+// @module-tag nightly
 import { expect, it } from 'vitest';
 import { readLabs, readPages } from '#app/content/labs.ts';
 import { listTaskFamilies } from '#practice/families/families.ts';

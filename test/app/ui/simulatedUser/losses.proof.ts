@@ -1,5 +1,6 @@
-// The seeds of the simulated user that CI runs. `npm run explore -- --property simulated-user` tries others.
+// The fixed seeds of the simulated user. `npm run explore -- --property simulated-user` tries others.
 import { defineCase } from '../../../explore/define.ts';
 import { simulatedUser } from './losses.property.ts';
 
-for (const state of ['first-exam', 'failed-test', 'finished-day']) defineCase(simulatedUser, state, 1);
+defineCase(simulatedUser, 'first-exam', 1);
+for (const state of ['failed-test', 'finished-day']) defineCase(simulatedUser, state, 1, ['nightly']);
