@@ -28,6 +28,8 @@ export const tasksDiagnosedInCi: readonly string[] = [
   'ca-helm-template-no-crds',
   // A release is corrected with `helm upgrade`, and finished commands are left out.
   'gen-packaging/install',
+  // A deleted database cannot be typed again.
+  'gen-cluster/etcd-restore',
 ];
 
 export const diagnosisPathOf = (id: string): string => join(import.meta.dirname, 'diagnoses', `${id}.txt`);

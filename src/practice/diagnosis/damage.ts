@@ -42,8 +42,11 @@ export function needsLostData(task: DiagnosedTask, state: ClusterState, edit: Di
   // The repair of a fault removes the evidence that an answer has to quote.
   if (isAnswerFile(task, edit)) return hidesFault(task.lab);
 
-  const text = findFile(task.start, edit)?.text ?? '';
-  const isRestored = text === edit.reference?.text && text !== edit.mine?.text;
+  const { text } = findFile(task.start, edit) ?? {};
+  if (text === undefined || !edit.reference) return false;
+
+  // A deleted database is lost also if its program has written to the solution's copy since the start.
+  const isRestored = !edit.mine || (text === edit.reference.text && text !== edit.mine.text);
   return isRestored && !isEditable(edit.subject, text) && !findBackup(task, state, edit.host ?? '', text);
 }
 
