@@ -136,6 +136,9 @@ function findApiPod(namespace: string | undefined, name: string, { client }: Kub
   }
 }
 
+/** A static Pod whose manifest was removed finishes terminating, even if the same manifest has returned. */
+const isLeaving = ({ manifest, stopping, failed }: HostPod): boolean => Boolean(manifest && stopping && !failed);
+
 function syncPod(host: HostState, key: string, context: KubeletContext): RequeueAt {
   const { namespace, name } = splitKey(key);
   const manifest = findStaticPod(host, key);
@@ -145,8 +148,9 @@ function syncPod(host: HostState, key: string, context: KubeletContext): Requeue
     manifest?.pod.metadata.uid ??
     (pod && !isMirror(pod) && pod.spec.nodeName === nodeNameOf(host) ? pod.metadata.uid : undefined);
   const hasKey = (record: HostPod): boolean => record.name === name && record.namespace === namespace;
+  const isObsolete = (record: HostPod): boolean => record.uid !== wanted || isLeaving(record);
   const requeueTimes = Object.values(host.pods)
-    .filter((record) => hasKey(record) && record.uid !== wanted && (record.manifest || found !== 'away'))
+    .filter((record) => hasKey(record) && isObsolete(record) && (record.manifest || found !== 'away'))
     .map((record) => cleanUpOrphanedPod(host, record, context));
   if (manifest) {
     // The previous Pod with the same name must terminate first.
