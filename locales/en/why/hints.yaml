@@ -13,6 +13,7 @@ workaround: Your change hides a symptom, but its cause remains.
 restore: Undo that part of your change. If a symptom then returns, its cause is still there.
 # The first hint of an incident. It must suit every fault with its symptom.
 report: 'This hint is about the report that {symptom}.'
+anotherFault: This hint is about another fault with the same symptom.
 symptoms:
   api: '`kubectl` fails'
   outage: requests to the application fail

@@ -11,6 +11,7 @@ immutable: 이미 있는 {kind}의 {field} 필드는 업데이트로 변경할 �
 workaround: 변경한 내용이 증상을 가렸지만 원인은 남아 있습니다.
 restore: 변경한 내용 중 그 부분을 되돌리세요. 그 뒤에 증상이 다시 나타나면 원인이 아직 남아 있는 것입니다.
 report: '이 힌트는 "{symptom}" 보고에 관한 것입니다.'
+anotherFault: 이 힌트는 증상이 같은 다른 장애에 관한 것입니다.
 symptoms:
   api: '`kubectl` 실패'
   outage: 애플리케이션 요청 실패

@@ -88,8 +88,15 @@ const jobGuide: LayerGuide = {
   overview: 'kubectl describe cronjob __JOB__ -n __NS__',
 };
 
+/** If only new Services fail, their objects are all correct. */
+const proxyGuide: LayerGuide = {
+  advice: 'Look at kube-proxy. It must run on every node, where it turns each Service into packet rules.',
+  overview: 'kubectl get daemonsets,pods -n kube-system -l k8s-app=kube-proxy -o wide',
+};
+
 export function guideOf({ layer, symptom }: { layer: FaultLayer; symptom: string }): LayerGuide {
   if (layer === 'workloads' && symptom === 'job') return jobGuide;
+  if (layer === 'services' && symptom === 'network') return proxyGuide;
   return (layer === 'control-plane' ? apiGuides[symptom] : undefined) ?? faultLayers[layer];
 }
 

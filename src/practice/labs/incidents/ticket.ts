@@ -37,7 +37,7 @@ export function formatOpenTicket(
   hasDistractions: boolean,
 ): string {
   const sentences: string[] = reported.map((name) => symptoms[name].reports[0]);
-  if (reported[0] === 'api' && reported.length > 1) sentences.splice(1, 0, 'The following was reported before that:');
+  if (reported[0] === 'api' && reported.length > 1) sentences.splice(1, 0, 'There were other reports before that.');
   if (hasDistractions) sentences.push('The cluster also has unrelated leftovers, which you do not need to fix.');
   return formatTask(
     [`${description.trim()} Test the application with \`__REQUEST__\`.`, sentences.join(' ')],

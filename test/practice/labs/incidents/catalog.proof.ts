@@ -100,7 +100,7 @@ describe('drawing', () => {
   it('reports the symptoms that an unavailable API hides', () => {
     const faults = catalog.faults.filter(({ id }) => id === 'etcd-image' || id === 'sandbox-image');
     expect(createIncident({ level: 2, seed: 1 }, { ...catalog, faults }).task).toContain(
-      '\n`kubectl` commands fail for all administrators. The following was reported before that: Several teams report that their new Pods do not start, or start only on some nodes.\n',
+      '\n`kubectl` commands fail for all administrators. There were other reports before that. Several teams report that their new Pods do not start, or start only on some nodes.\n',
     );
   });
 

@@ -162,15 +162,47 @@ describe('an incident', () => {
     expect(['kubelet-server-ca', 'cronjob-suspended'].map((id) => findNextHint(seriesOf(id), read))).toEqual([1, 0]);
   });
 
-  it("shows the layer's command if the chain only repeats the request of the first hint", () => {
-    const incident = createIncident('ingress-class');
-    const { results, searches } = follow('ingress-class');
-    const text = { key: 'hints.setting', params: {} };
-    const request = { text, host: 'base', command: 'curl -si 172.30.1.200:80/', printsError: true };
-    const found = { chain: { found: { steps: [request], cause: null } } };
+  it('says that the layer is that of another fault, if the method is skipped', () => {
+    const planned = ['kubelet-flag', 'kubelet-server-ca'].flatMap((id) => createIncident(id).incident?.faults ?? []);
+    const one = createIncident('kubelet-flag');
+    const both = { ...one, incident: { ...one.incident, faults: planned } } as Lab;
+    const hintsRead = chooseSeries(both, follow('kubelet-flag')).hints.flatMap(({ ids = [] }) => ids);
 
-    const [, layer] = chooseSeries(incident, { results, hasStarted: false, searches: { ...searches, ...found } }).hints;
-    expect(layer?.text.split('\n\n').at(-1)).toMatchInlineSnapshot(`
+    const opened = { hintsRead } as HintContext['opened'];
+    const readLead = (id: string) => chooseSeries(both, { ...follow(id), opened }).hints[1]?.text.split('.')[0];
+    expect(planned.map(({ id }) => readLead(id))).toEqual([
+      'Look at the nodes',
+      'This hint is about another fault with the same symptom',
+    ]);
+  });
+
+  it('looks at kube-proxy if only new Services fail', () => {
+    const [, layer] = chooseSeries(createIncident('kube-proxy-selector'), follow('kube-proxy-selector')).hints;
+    expect(layer?.text).toMatchInlineSnapshot(`
+      "Look at kube-proxy. It must run on every node, where it turns each Service into packet rules.
+
+      Continue with:
+
+      \`\`\`bash
+      kubectl get daemonsets,pods -n kube-system -l k8s-app=kube-proxy -o wide
+      \`\`\`"
+    `);
+  });
+
+  it("shows the layer's command if the chain only repeats the symptom", () => {
+    const readCommand = (id: string, command: string) => {
+      const link = { text: { key: 'hints.setting', params: {} }, host: 'base', command, printsError: true };
+      const searches = { ...follow(id).searches, chain: { found: { steps: [link], cause: null } } };
+      const [, layer] = chooseSeries(createIncident(id), { ...follow(id), hasStarted: false, searches }).hints;
+      return layer?.text.split('\n\n').at(-1);
+    };
+
+    expect(readCommand('static-pod-path', 'kubectl get nodes')).toMatchInlineSnapshot(`
+      "\`\`\`bash
+      ssh controlplane sudo grep staticPodPath /var/lib/kubelet/config.yaml
+      \`\`\`"
+    `);
+    expect(readCommand('ingress-class', 'curl -si 172.30.1.200:80/')).toMatchInlineSnapshot(`
       "\`\`\`bash
       kubectl get ingresses,ingressclasses -n grocery
       kubectl get services,endpointslices -n grocery -o wide

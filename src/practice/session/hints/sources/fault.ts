@@ -6,7 +6,7 @@ import { offerRepairOf } from '../solution.ts';
 import { fence, joinParagraphs } from '../text.ts';
 import type { Hint, HintContext, HintSteps } from '../types.ts';
 
-type FaultContext = Pick<HintContext, 'lab'> & Partial<Pick<HintContext, 'words' | 'hasStarted'>>;
+type FaultContext = Pick<HintContext, 'lab'> & Partial<Pick<HintContext, 'words' | 'hasStarted' | 'opened'>>;
 
 /** `way` leads to the fault. By default, the cause is only its written text. */
 export function describeCause(
@@ -38,20 +38,40 @@ function describeMethod({ incident }: Lab, { firstLook }: PlannedFault, words: T
 }
 
 /** The chain sends the application's request with other flags than the ticket. */
-const repeatsFirstLook = ({ firstLook }: PlannedFault, command = ''): boolean =>
-  command === firstLook?.command || [command, firstLook?.command].every((each) => each?.startsWith('curl '));
+const repeatsSymptom = ({ firstLook, symptom }: PlannedFault, command = ''): boolean =>
+  [firstLook?.command, symptom].includes(command) ||
+  [command, firstLook?.command].every((each) => each?.startsWith('curl '));
+
+const layerIdOf = ({ id }: PlannedFault): string => `fault ${id} layer`;
+
+/** The method is skipped then, so the user could take the next hint for more about the earlier fault. */
+function announceAnotherFault(
+  { lab, opened, words }: FaultContext,
+  { id, firstLook }: PlannedFault,
+): string | undefined {
+  const isAnother = lab.incident?.faults.some(
+    (other) =>
+      other.id !== id &&
+      other.firstLook?.symptom === firstLook?.symptom &&
+      opened?.hintsRead?.includes(layerIdOf(other)),
+  );
+  return isAnother ? words?.format('why.hints.anotherFault') : undefined;
+}
 
 /** `chain` ends at the place of this fault. */
 export function describeFault(context: FaultContext, fault: PlannedFault, chain?: ChainHints): HintSteps {
   const { lab, words, hasStarted } = context;
   const { hints, evidence } = fault;
   const { way, brief, errorCommand } = chain ?? {};
-  const key = `fault ${fault.id}`;
   const method = describeMethod(lab, fault, words);
   // Without an error, the first link may already be the faulty setting.
   const symptom = brief?.error && brief.symptom;
-  const isLive = brief?.error && !repeatsFirstLook(fault, errorCommand);
-  const layer = joinParagraphs([symptom, ...(isLive ? [hints[0], brief.error] : hints.slice(0, -1))]);
+  const isLive = brief?.error && !repeatsSymptom(fault, errorCommand);
+  const layer = joinParagraphs([
+    announceAnotherFault(context, fault),
+    symptom,
+    ...(isLive ? [hints[0], brief.error] : hints.slice(0, -1)),
+  ]);
 
   // Without a chain, no place is known. The command that shows the faulty setting takes its part.
   const setting = evidence.run.trim();
@@ -66,8 +86,8 @@ export function describeFault(context: FaultContext, fault: PlannedFault, chain?
   return describeCause(
     context,
     fault,
-    key,
-    [...method, { ...way, text: layer, ids: [`${key} layer`] }],
+    `fault ${fault.id}`,
+    [...method, { ...way, text: layer, ids: [layerIdOf(fault)] }],
     joinParagraphs(cause),
   );
 }
