@@ -12,18 +12,25 @@ const help: PreparedHelp = { diagnosis, searches: { chain: {} } };
 
 const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-async function openWork() {
+async function openWork(lab = { incident: {} } as Lab) {
   const state = { now: 0, version: '1', commands: 0, saved: [] as string[] };
   const jobs: { name: string; end(result: unknown): void }[] = [];
   const queue = <Result>(name: string) => new Promise<Result>((end) => jobs.push({ name, end: end as never }));
   const ticks: Partial<AttemptTicks> = {
-    readChanges: () => ({ version: state.version, isChanging: false, changedAt: 0, commandCount: 0, subjects: [] }),
+    readChanges: () => ({
+      version: state.version,
+      isChanging: false,
+      changedAt: 0,
+      commandCount: state.commands,
+      subjects: [],
+    }),
     readClock: () => state.now,
     identifyWork: () => String(state.commands),
     sendJob: (goal, send) => send({ goal, state: { sim: { now: state.now } } } as TickJob),
     sendHelpJob: (about, send) => send(about as HelpJob),
     adoptDiagnosis: ({ key }) => state.saved.push(key),
     recordTicksShown() {},
+    recordSolve: () => true,
   };
   const deps = {
     now: () => state.now,
@@ -38,7 +45,7 @@ async function openWork() {
     onChange() {},
     onPass() {},
   };
-  const work = new LiveWork(deps, { incident: {} } as Lab, ticks as AttemptTicks);
+  const work = new LiveWork(deps, lab, ticks as AttemptTicks);
 
   /** Ends the oldest job after this many seconds. */
   const finish = async (result: unknown, seconds = 0): Promise<void> => {
@@ -111,4 +118,33 @@ it('diagnoses again after a command that has failed, and leaves a failed job to 
 
   await finish(undefined);
   expect(await known).toBeUndefined();
+});
+
+it('keeps a solve current until the user sees it, and waits for the cluster to recover', async () => {
+  const { work, state, finish } = await openWork();
+  const solved = { ...score, points: 100, passed: true };
+  state.version = '2';
+  work.poll();
+  await finish({ score: solved });
+  await finish({ recovery: 30_000 });
+  expect(work.isRecovering).toBe(true);
+
+  state.now += 600_000;
+  expect([work.unseenSolve, work.readHints()]).toEqual([solved, { results: [] }]);
+});
+
+it('grades an old failure again after a command that changes nothing, and keeps it if that job fails', async () => {
+  const { work, state, finish, listJobs } = await openWork();
+  state.now += 20_000;
+  work.poll();
+  await settle();
+  expect(listJobs()).toEqual([]);
+
+  state.commands += 1;
+  work.poll();
+  await settle();
+  expect(listJobs()).toEqual(['grade']);
+
+  await finish({});
+  expect(work.latest?.score).toBe(score);
 });

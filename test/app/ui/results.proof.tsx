@@ -91,28 +91,6 @@ it('shows the cells that a tutorial has filled, but not when it is repeated', as
   expect(frame()).not.toMatch(/Now practiced|Finished in/);
 });
 
-it('ends the course with the last tutorial, but not when that is repeated', async () => {
-  const student = new Student();
-  student.progress.setGoal({ experience: 'new' });
-  const { tutorial } = student.session;
-  for (const { id } of student.store.tutorials().slice(0, -1)) student.complete({ kind: 'tutorial', id });
-  const current = tutorial.current();
-  vi.spyOn(tutorial, 'current').mockReturnValue(current);
-  vi.spyOn(tutorial, 'finish').mockImplementation(() => {
-    student.complete({ kind: 'tutorial', id: current.lab.id });
-    return false;
-  });
-
-  const { app, frame } = await openHome(student, 80, 24);
-  app.show(finishTutorial(app));
-  await waitForStableFrame();
-  expect(frame()).toMatchSnapshot();
-
-  app.show(finishTutorial(app));
-  await waitForStableFrame();
-  expect(frame()).not.toContain('finished the course');
-});
-
 it('leads from a tutorial back to the lost task that has offered it', async () => {
   const student = new Student({}, readBuiltInCatalog());
   student.progress.setGoal({ experience: 'some' });

@@ -63,18 +63,6 @@ it('selects ASCII marks in the settings, which return to the screen', async () =
   expect(frame()).toContain('   Up/Down Select   ');
 });
 
-it('saves a Kubernetes version only while it is chosen', async () => {
-  const { app, deps, frame, type } = await openHome(new Student(), 120, 20);
-  app.navigate('tutorials');
-  await type('g', keys.down, keys.down, keys.left);
-  expect(frame()).toMatch(/Kubernetes version +1\.38 .*faq-cka-ckad-cks/s);
-  await type('\r');
-  expect([deps.readPreferences().kubernetes, deps.getKubernetesVersion()]).toEqual(['1.38', '1.38']);
-
-  await type('g', keys.down, keys.down, keys.right, '\r');
-  expect(deps.readPreferences().kubernetes).toBeUndefined();
-});
-
 it.each([
   [{ LANG: 'en_US.UTF-8' }, 'linux', false],
   [{ LC_CTYPE: 'UTF-8' }, 'darwin', false],

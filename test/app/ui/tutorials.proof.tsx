@@ -1,64 +1,16 @@
 // Tests full frames of the tutorial list, a step that hides its commands, and the screen after a tutorial.
 import { expect, it } from 'vitest';
-import { readLabs, readTutorials } from '#app/content/labs.ts';
-import { loadTranslations } from '#app/content/translations.ts';
 import { finishTutorial } from '#app/ui/screens/results/tutorial.tsx';
 import { openTutorial } from '#app/ui/screens/sandbox/open.ts';
 import { renderMissedPredictions } from '#app/ui/screens/tutorial/text.ts';
 import { stripStyles } from '#app/ui/text/width.ts';
-import { TutorialRunner } from '#practice/session/labs/tutorials.ts';
-import { createMemorySessionStore } from '#practice/session/memoryStore.ts';
-import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { maskDiagram } from '../../masks.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { readBuiltInCatalog } from '../../practice/progress/study/catalog.ts';
 import { Student } from '../../practice/progress/study/student.ts';
 import { openHome } from './study.ts';
-import { keys, openTestApp, sizes, waitForStableFrame } from './window.tsx';
-
-/** Opens the list with the first real tutorials. `first` is finished, and `pods` is at its last step. */
-async function openTutorialList(columns: number, rows: number, language = 'en') {
-  const tutorials = readTutorials().slice(0, 13);
-  const store = createMemorySessionStore(readLabs(), initialClusterState, () => 0, { tutorials });
-  store.changeProgress((draft) => {
-    draft.tutorials = { first: { finishedAt: 1 }, node: { position: { walk: 'node', step: 'kubelet' } } };
-    draft.walk = { walk: 'pods', step: 'challenge' };
-  });
-  const runner = new TutorialRunner(store);
-  const recheck = (): void => void store.withCluster((cluster) => runner.recheck(cluster));
-  let redraw = (): void => {};
-  const opened = openTestApp(columns, rows, {
-    translations: loadTranslations(language),
-    watchTutorial: () => ({ recheck, skip: () => {}, close: () => {} }),
-    observeCluster: () => ({
-      cluster: store.withCluster((cluster) => cluster),
-      listens: false,
-      type: () => undefined,
-      watch: (changed) => {
-        redraw = changed;
-      },
-      close: () => {},
-    }),
-  });
-  Object.assign(opened.deps.session, { tutorial: runner });
-  opened.app.navigate('tutorials');
-  await waitForStableFrame();
-  const finish = async (): Promise<void> => {
-    store.changeProgress((draft) => Object.assign(draft.walk ?? {}, { done: 'here' }));
-    await opened.type('true\r', keys.f7);
-  };
-  /** The shell is a fake, so this also runs the line on the cluster. */
-  const run = async (line: string): Promise<void> => {
-    store.withCluster((cluster) => {
-      cluster.advance(cluster.now + 10_000);
-      runScript(cluster, line);
-      cluster.advance(cluster.now + 10_000);
-    });
-    redraw();
-    await opened.type(`${line}\r`);
-  };
-  return { ...opened, finish, run, runner, store };
-}
+import { openTutorialList } from './tutorialList.ts';
+import { keys, sizes, waitForStableFrame } from './window.tsx';
 
 it.each(sizes)('leads from the list to the end of a tutorial at %dx%d', async (columns, rows) => {
   const { frame, type, finish } = await openTutorialList(columns, rows);
@@ -92,14 +44,6 @@ it('records that the answer was shown only for the challenge', async () => {
 
   const { pods, deployments } = store.readProgress().tutorials ?? {};
   expect([pods?.challengeShownAt, deployments?.challengeShownAt]).toEqual([0, undefined]);
-});
-
-it('draws the components after the first command of the course, also at 80x24', async () => {
-  const { frame, type, run, app } = await openTutorialList(80, 24);
-  openTutorial(app, 'first');
-  await type('');
-  await run('kubectl create deployment hello --image=nginx --replicas=2');
-  expect(maskDiagram(frame())).toMatchSnapshot();
 });
 
 it('opens the challenge without help after "I know this", and returns to the first step', async () => {

@@ -23,6 +23,15 @@ import { listHints } from './growth.ts';
 export const fillValues = (script: string, values: PlaceholderValues): string =>
   script.replace(/__([A-Z]+(?:_[A-Z]+)?)__/g, (_, name: string) => String(values[name.toLowerCase()]));
 
+/** The users of one incident share its start, and so the run of its solution. */
+const tasks = new WeakMap<Incident, DiagnosedTask>();
+
+const prepareTask = (lab: Incident): DiagnosedTask =>
+  tasks.getOrInsertComputed(lab, () => {
+    const { state, before } = prepareIncident(lab);
+    return { lab, before, start: state };
+  });
+
 export class Guesser {
   /** Whether the state for which the hints were last read has full points. */
   isSolved = false;
@@ -35,8 +44,7 @@ export class Guesser {
     private readonly lab: Incident,
     script: string,
   ) {
-    const { state, before } = prepareIncident(lab);
-    this.task = { lab, before, start: state };
+    this.task = prepareTask(lab);
     this.work = recordLines(this.task, splitScript(`${script}\nsleep 40`));
   }
 
