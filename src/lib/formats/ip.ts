@@ -16,7 +16,7 @@ export const isIPv4Address = (text: string): boolean => ipv4Pattern.test(text);
 
 /** Whether the text is an address of 127.0.0.0/8 or ::1, also with an interface or in brackets. A name is none. */
 export const isLoopbackAddress = (text: string): boolean =>
-  text.startsWith('127.') ? isIPv4Address(text.replace(/%\w+$/, '')) : text === '::1' || text === '[::1]';
+  text.startsWith('127.') ? isIPv4Address(text.replace(/%\w+$/, '')) : /^(::1|\[::1\])(%\w+)?$/.test(text);
 
 const ipv4Bits = (text: string): bigint | undefined =>
   isIPv4Address(text) ? text.split('.').reduce((bits, part) => bits * 256n + BigInt(part), 0n) : undefined;
