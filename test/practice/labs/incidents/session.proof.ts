@@ -106,17 +106,15 @@ it('gives hints for the lowest open fault, and keeps working after the catalog c
   const cause = { number: 3, of: 3, text: dns?.hints[2] };
   expect([1, 2, 3, 3].map(() => session.hint())).toMatchObject([method, layer, cause, cause]);
   await type(dns?.repair);
-  expect([1, 2].map(() => session.hint())).toMatchObject([
-    method,
-    { ...layer, text: service?.hints.slice(0, 2).join('\n\n') },
-  ]);
+  // Both faults have the same symptom, so its method is not repeated.
+  expect(session.hint()).toMatchObject({ ...layer, text: service?.hints.slice(0, 2).join('\n\n') });
   await type(service?.repair);
   expect(session.hint().text).toMatch(/^The evidence of the original causes is gone\./);
 
   expect(session.check().points).toBe(100);
   const { incidents: counts, attempts } = session.progress.view();
   expect(counts).toEqual({ tried: 1, solved: 1 });
-  expect(attempts).toMatchObject([{ lab: 'incident-2-1', points: 100, hints: 6 }]);
+  expect(attempts).toMatchObject([{ lab: 'incident-2-1', points: 100, hints: 5 }]);
 });
 
 it('uses incidents for half of the troubleshooting tasks of a random exam', () => {
