@@ -76,7 +76,7 @@ export interface TaskContext {
   lab: Lab;
   /** Empty if the work has not been graded. */
   results: readonly CheckResult[];
-  opened: Pick<Opened, 'before' | 'diagnosisShown' | 'testTime' | 'retry'>;
+  opened: Pick<Opened, 'before' | 'diagnosisShown' | 'hintsRead' | 'testTime' | 'retry'>;
   pages: readonly DocsPage[];
   /** Holds the cluster's lock, which `loadWork` takes too. */
   withState<Result>(use: (state: ClusterState) => Result): Result;
