@@ -29,6 +29,7 @@ async function openLab(terminal, id) {
 async function inspectLab(terminal, id) {
   await openLab(terminal, id);
   await terminal.runCommand('kubectl describe pods -A | tail -1; echo "$((6 * 7)) done"', '42 done');
+  await terminal.send(f6, /Enter +Open/);
   await terminal.send(f6, /Today|Tomorrow/);
 }
 
