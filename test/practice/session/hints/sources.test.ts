@@ -176,6 +176,17 @@ describe('an incident', () => {
     ]);
   });
 
+  it('claims no shared symptom in an incident of an earlier release, which has not saved it', () => {
+    const whole = createIncident('kubelet-flag', 'cronjob-suspended');
+    const faults = whole.incident?.faults.map(({ firstLook: _, ...fault }) => fault);
+    const old = { ...whole, incident: { ...whole.incident, faults } } as Lab;
+    const hintsRead = chooseSeries(old, follow('kubelet-flag')).hints.flatMap(({ ids = [] }) => ids);
+
+    const opened = { hintsRead } as HintContext['opened'];
+    const [layer] = chooseSeries(old, { ...follow('cronjob-suspended'), opened }).hints;
+    expect(layer?.text.split(':')[0]).toBe('Look at the CronJob itself');
+  });
+
   it('looks at kube-proxy if only new Services fail', () => {
     const [, layer] = chooseSeries(createIncident('kube-proxy-selector'), follow('kube-proxy-selector')).hints;
     expect(layer?.text).toMatchInlineSnapshot(`

@@ -37,22 +37,24 @@ function describeMethod({ incident }: Lab, { firstLook }: PlannedFault, words: T
   return [{ text: joinParagraphs([method, fence(command, 'bash')]), ids: [`method ${symptom}`] }];
 }
 
-/** The chain sends the application's request with other flags than the ticket. */
+/** Whether the command only shows the symptom again. Two curl commands count as equal, because only their flags differ. */
 const repeatsSymptom = ({ firstLook, symptom }: PlannedFault, command = ''): boolean =>
   [firstLook?.command, symptom].includes(command) ||
   [command, firstLook?.command].every((each) => each?.startsWith('curl '));
 
 const layerIdOf = ({ id }: PlannedFault): string => `fault ${id} layer`;
 
-/** The method is skipped then, so the user could take the next hint for more about the earlier fault. */
+/** A method that has been read is skipped, so the next hint could seem to be about the earlier fault. */
 function announceAnotherFault(
   { lab, opened, words }: FaultContext,
   { id, firstLook }: PlannedFault,
 ): string | undefined {
+  if (!firstLook) return undefined;
+
   const isAnother = lab.incident?.faults.some(
     (other) =>
       other.id !== id &&
-      other.firstLook?.symptom === firstLook?.symptom &&
+      other.firstLook?.symptom === firstLook.symptom &&
       opened?.hintsRead?.includes(layerIdOf(other)),
   );
   return isAnother ? words?.format('why.hints.anotherFault') : undefined;
