@@ -13,3 +13,14 @@ it('starts a static Pod again if its manifest returns while it terminates', asyn
     '1/1 Running 0\n',
   );
 });
+
+it('starts a static Pod again if an edit of its manifest is undone while it terminates', async () => {
+  const run = await rootShell('solo', 'controlplane');
+  const manifest = '/etc/kubernetes/manifests/idle.yaml';
+  await run(`kubectl run idle --image=busybox --dry-run=client -o yaml -- sleep 1d > ${manifest}; sleep 20`);
+
+  await run(`sed -i s/1d/2d/ ${manifest}; sleep 5; sed -i s/2d/1d/ ${manifest}; sleep 60`);
+  expect(await run('kubectl get pod idle-controlplane --no-headers | tr -s " " | cut -d " " -f 2-3')).toBe(
+    '1/1 Running\n',
+  );
+});
