@@ -2,8 +2,9 @@
 
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
-import { Command, InvalidArgumentError } from 'commander';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import { startVitest } from 'vitest/node';
+import { selectableReleases } from '#releases/index.ts';
 import { listUnreachedProperties } from '../test/explore/reach.ts';
 import type { Exploration } from '../test/explore/run.ts';
 import config, { createProject } from '../vitest.config.ts';
@@ -23,6 +24,11 @@ const command = new Command('npm run explore --')
   .option('--minutes <n>', 'start no case after this time (default: 5, and no limit with an ID)', parseInteger(1))
   .option('--seed <n>', 'draw the same cases again; with an ID and a property, run that one case', parseInteger(0))
   .option('--property <names...>', 'try only these properties of test/explore/properties.ts')
+  .addOption(
+    new Option('--kubernetes <version>', 'use this version instead of the default').choices(
+      selectableReleases.map(({ name }) => name),
+    ),
+  )
   .option('--workers <n>', 'the number of processes', parseInteger(1), availableParallelism())
   .parse();
 
@@ -31,19 +37,21 @@ const options = command.opts<{
   minutes?: number;
   seed?: number;
   property?: string[];
+  kubernetes?: string;
   workers: number;
 }>();
 
 const {
   seed = randomInt(1_000_000),
   property: propertyNames = [],
+  kubernetes,
   minutes = id ? Number.MAX_SAFE_INTEGER : 5,
 } = options;
 const isRepeat = id !== undefined && propertyNames.length > 0 && options.seed !== undefined;
 const workerCount = isRepeat ? 1 : options.workers;
 
 const projects = Array.from({ length: workerCount }, (_, worker) => {
-  const exploration: Exploration = { id, propertyNames, seed, isRepeat, minutes, worker, workerCount };
+  const exploration: Exploration = { id, propertyNames, seed, kubernetes, isRepeat, minutes, worker, workerCount };
   return createProject({ name: String(worker + 1), include: ['test/explore/run.ts'], provide: { exploration } });
 });
 

@@ -35,6 +35,7 @@ describe('regression', () => {
       regression.subject,
       regression.seed,
       isNewest || property.seconds < slowSeconds ? [] : ['nightly'],
+      regression.kubernetes,
     );
   }
 });

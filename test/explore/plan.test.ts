@@ -32,6 +32,12 @@ it('lists every variant and property of an ID', () => {
   expect(listCasesOf([quick], 'gen-a', 7).map(({ subject }) => subject)).toEqual(['gen-a/one', 'gen-a/two']);
 });
 
+it('repeats a case on its Kubernetes version', () => {
+  expect(formatRepeatCommand({ property: 'quick', subject: 'gen-a/one', seed: 7, kubernetes: '1.38' })).toBe(
+    'npm run explore -- gen-a/one --property quick --seed 7 --kubernetes 1.38',
+  );
+});
+
 it('repeats no case, and ends when none is left', () => {
   const finite: Property[] = [
     { ...quick, ignoresSeed: true },

@@ -88,5 +88,5 @@ export function listCasesOf(properties: readonly Property[], id: string, seed: n
 
 const quote = (word: string): string => (/^[\w/.-]+$/.test(word) ? word : `"${word}"`);
 
-export const formatRepeatCommand = ({ property, subject, seed }: PropertyCase): string =>
-  `npm run explore -- ${quote(subject)} --property ${property} --seed ${seed}`;
+export const formatRepeatCommand = ({ property, subject, seed, kubernetes }: PropertyCase): string =>
+  `npm run explore -- ${quote(subject)} --property ${property} --seed ${seed}${kubernetes ? ` --kubernetes ${kubernetes}` : ''}`;

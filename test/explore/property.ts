@@ -24,6 +24,8 @@ export interface PropertyCase {
   property: string;
   subject: string;
   seed: number;
+  /** The Kubernetes version, unless it is the default. */
+  kubernetes?: string | undefined;
 }
 
 export const pick = <Item>(items: readonly Item[], seed: number): Item => items[seed % items.length]!;

@@ -1,6 +1,7 @@
 // The test file behind `npm run explore`. Each worker loads it, and runs its part of the cases.
 
 import { inject, it } from 'vitest';
+import { chooseRelease } from '../chooseRelease.ts';
 import { drawCases, formatRepeatCommand, listCasesOf } from './plan.ts';
 import { getProperty, properties } from './properties.ts';
 import type { PropertyCase } from './property.ts';
@@ -10,6 +11,7 @@ export interface Exploration {
   id: string | undefined;
   propertyNames: string[];
   seed: number;
+  kubernetes: string | undefined;
   /** Whether the options name exactly one case. */
   isRepeat: boolean;
   minutes: number;
@@ -26,7 +28,7 @@ declare module 'vitest' {
   }
 }
 
-const { id, propertyNames, seed, isRepeat, minutes, worker, workerCount } = inject('exploration');
+const { id, propertyNames, seed, kubernetes, isRepeat, minutes, worker, workerCount } = inject('exploration');
 const selected =
   propertyNames.length > 0 ? propertyNames.map(getProperty) : properties.filter((each) => !each.isUnavailable);
 
@@ -44,7 +46,9 @@ function listCases(): PropertyCase[] {
   return cases;
 }
 
-const cases = listCases().filter((_, i) => i % workerCount === worker);
+const cases = listCases()
+  .filter((_, i) => i % workerCount === worker)
+  .map((each) => (kubernetes ? { ...each, kubernetes } : each));
 const deadline = performance.now() + minutes * 60_000;
 
 for (const each of cases)
@@ -54,6 +58,7 @@ for (const each of cases)
   }) => {
     skip(performance.now() > deadline);
     onTestFailed(() => addRegression(each));
+    if (kubernetes) chooseRelease(kubernetes);
     await getProperty(each.property).run(each.subject, each.seed);
   });
 

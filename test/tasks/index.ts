@@ -1,7 +1,8 @@
 // Proves a task with all of its scripts, from one setup.
 
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { currentRelease, releases } from '#releases/index.ts';
+import { chooseRelease } from '../chooseRelease.ts';
 import { expectSentences } from '../practice/why/sentences.ts';
 import { listScriptedTaskIds, type Task, type TaskKind, tasks } from './catalog.ts';
 import { expectSavedDiagnosis, tasksDiagnosedInCi } from './diagnoses.ts';
@@ -58,8 +59,7 @@ export function proveGroup(group: string): void {
 
     for (const { name } of releases.slice(releases.indexOf(currentRelease) + 1))
       it(`${id} on v${name}`, { tags: ['nightly'] }, () => {
-        vi.stubEnv('CKA_LAB_KUBERNETES', name);
-        onTestFinished(() => void vi.unstubAllEnvs());
+        chooseRelease(name);
         expect(task.load(0).kubernetes).toBe(name);
         provers[kind](task, 0).prove();
       });
