@@ -12,7 +12,7 @@ const namespace = 'health-check';
 const anyNode = 'any-node';
 
 /** The first host is the only control plane node. */
-const listWorkers = ({ hosts }: LabCluster): string[] => hosts.slice(1).map(({ name }) => name);
+export const listWorkers = ({ hosts }: LabCluster): string[] => hosts.slice(1).map(({ name }) => name);
 
 function createCanary({ client }: LabCluster, node: string, hasVolume: boolean): void {
   const metadata = { name: node, namespace };

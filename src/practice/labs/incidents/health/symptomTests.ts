@@ -4,7 +4,7 @@ import type { Finding } from '../../checks/kind.ts';
 import type { LabCluster } from '../../labCluster.ts';
 import { hasCondition } from '../../predicates/objects.ts';
 import type { SymptomName } from '../symptoms.ts';
-import { checkLogsAndExec, checkNewConnections, checkNewPods, checkNewVolume } from './canaries.ts';
+import { checkLogsAndExec, checkNewConnections, checkNewPods, checkNewVolume, listWorkers } from './canaries.ts';
 import { checkEvictions, checkMetrics, checkNewJobs } from './exercise.ts';
 import { checkNodes, checkResponses, checkWorkloads, withApi } from './observe.ts';
 import type { HealthTarget } from './target.ts';
@@ -32,6 +32,26 @@ const checkReadyNodeMetrics: SymptomTest = (world) =>
 const checkDeployments: SymptomTest = (world, target) =>
   checkWorkloads(world, { ...target, workloads: target.workloads.filter(({ kind }) => kind === 'Deployment') });
 
+/** The scheduler can choose a node that another fault has broken, so the new Pod gets one try on each worker node. */
+const onAnyWorker =
+  (test: SymptomTest): SymptomTest =>
+  (world, target) => {
+    const workers = listWorkers(world);
+    const findings: Finding[] = [];
+
+    for (const worker of workers) {
+      const copy = world.fork();
+      for (const { metadata } of copy.client.list('nodes'))
+        if (metadata.name !== worker && workers.includes(metadata.name))
+          copy.client.patch('nodes', metadata.name, undefined, { spec: { unschedulable: true } });
+
+      const found = test(copy, target);
+      if (found.length === 0) return [];
+      findings.push(...found);
+    }
+    return findings;
+  };
+
 const symptomTests: Record<SymptomName, SymptomTest> = {
   api: ({ client }) => (client.list('nodes').length > 0 ? [] : [{ expected: 'the nodes', found: 'none' }]),
   node: checkNodes,
@@ -39,8 +59,8 @@ const symptomTests: Record<SymptomName, SymptomTest> = {
   pods: checkNewPods,
   network: checkNewConnections,
   rollout: checkDeployments,
-  job: checkNewJobs,
-  volumes: checkNewVolume,
+  job: onAnyWorker(checkNewJobs),
+  volumes: onAnyWorker(checkNewVolume),
   logs: checkLogsAndExec,
   metrics: checkReadyNodeMetrics,
   drain: (world, target) => [...checkEvictions(world, target), ...checkBudgets(world, target)],
