@@ -1,5 +1,6 @@
 // A user who types the last hint exactly as it is displayed, again and again, until the task is solved.
 import { copyClusterState } from '#cluster/copy.ts';
+import { workHostOf } from '#cluster/state.ts';
 import { addsFinding } from '#practice/diagnosis/damage.ts';
 import { addUserFiles } from '#practice/diagnosis/files.ts';
 import { type DiagnosisOptions, diagnose } from '#practice/diagnosis/index.ts';
@@ -8,6 +9,8 @@ import { listFailures } from '#practice/diagnosis/trial.ts';
 import type { DiagnosedTask, Diagnosis, RepairStep, Work } from '#practice/diagnosis/types.ts';
 import { RepairTerminal, waitFor } from '#practice/diagnosis/typing.ts';
 import type { CheckResult } from '#practice/labs/index.ts';
+import { candidateHome } from '#practice/runner/userFiles.ts';
+import type { SavedShell } from '#practice/terminal/index.ts';
 
 export interface FollowedHints {
   /**
@@ -26,8 +29,12 @@ export interface FollowedHints {
 /** In seconds. A person is slower than the trial of a repair, so a repair that depends on timing fails here. */
 const pauses = { beforeCommand: 5, beforeCheck: 30 };
 
+/** The user's variables are still set. A hint's commands are for the home directory of the work host. */
+const findHomeShell = ({ steps, state }: Work): SavedShell | undefined =>
+  steps.findLast(({ shell }) => shell?.host === workHostOf(state).name && shell.cwd === candidateHome)?.shell;
+
 function typeSteps({ lab }: DiagnosedTask, work: Work, repair: readonly RepairStep[]): Work | 'failed' | 'mismatch' {
-  const terminal = new RepairTerminal(work.state, pauses.beforeCommand);
+  const terminal = new RepairTerminal(work.state, pauses.beforeCommand, findHomeShell(work));
   const steps = [...work.steps];
   let { state } = work;
   for (const step of [...repair, waitFor(pauses.beforeCheck)]) {
