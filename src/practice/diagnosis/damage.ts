@@ -47,7 +47,10 @@ export function needsLostData(task: DiagnosedTask, state: ClusterState, edit: Di
 
   // A deleted database is lost also if its program has written to the solution's copy since the start.
   const isRestored = !edit.mine || (text === edit.reference.text && text !== edit.mine.text);
-  return isRestored && !isEditable(edit.subject, text) && !findBackup(task, state, edit.host ?? '', text);
+  if (!isRestored || isEditable(edit.subject, text)) return false;
+
+  // A backup repairs only a deletion. A replaced certificate has a new key, which its backup would not match.
+  return edit.mine !== undefined || !findBackup(task, state, edit.host ?? '', text);
 }
 
 export function isOwnedByHelm(state: ClusterState, id: string): boolean {
