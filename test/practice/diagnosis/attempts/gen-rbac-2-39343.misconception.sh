@@ -11,3 +11,16 @@ sudo mkdir -p /opt/access
 sudo cp $C /opt/access/planner.conf
 kubectl --kubeconfig $C auth whoami
 exit
+#finish
+ssh controlplane 'kubectl create -f -' <<EOF
+apiVersion: v1
+kind: Secret
+metadata:
+  name: planner-token
+  namespace: fjord
+  annotations:
+    kubernetes.io/service-account.name: planner
+type: kubernetes.io/service-account-token
+EOF
+sleep 3
+ssh controlplane 'sudo kubectl config --kubeconfig=/opt/access/planner.conf set-credentials sa-user --token=$(kubectl -n fjord get secret planner-token -o jsonpath={.data.token} | base64 -d)'

@@ -31,3 +31,5 @@ contexts:
 current-context: ctx
 EOF
 exit
+#finish
+ssh controlplane 'sudo kubectl config --kubeconfig=/opt/access/planner.conf set-credentials u1 --token=$(kubectl -n fjord get secret forever-token -o jsonpath={.data.token} | base64 -d)'
