@@ -129,7 +129,12 @@ describe('labs', () => {
     expect(matches.filter((id) => getLab(id).difficulty !== 1)).toEqual([]);
     const screen = run('labs netpol --level easy');
     expect(screen).toMatch(/^Services & Networking\n {2}LAB .*\n(.+\n)* {2}sn-netpol-single-port .* easy /m);
-    expect(screen).toMatch(new RegExp(`\\n\\n${matches.length} of \\d+ labs match(es)? "netpol", level easy\\.\\n$`));
+    expect(screen.split('\n').slice(-4)).toEqual([
+      '',
+      expect.stringMatching(`^${matches.length} of \\d+ labs match(es)? "netpol", level easy\\.$`),
+      'For new, timed tasks on NetworkPolicies for ingress, NetworkPolicies for egress, run `cka-lab exam start netpol`.',
+      '',
+    ]);
   });
 
   it('reports that nothing matches', () => {

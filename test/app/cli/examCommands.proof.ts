@@ -46,7 +46,7 @@ describe('an exam', () => {
       '2> cka-lab: No exam is in progress. Run `cka-lab exam start mock-a` to start one.\n=> 1\n',
     );
     expect(type('cka-lab exam start nope')).toBe(
-      '2> cka-lab: Unknown exam "nope". Run `cka-lab exam list` to list the exams.\n=> 1\n',
+      '2> cka-lab: Unknown exam or topic "nope". Run `cka-lab exam list` to list the exams.\n=> 1\n',
     );
     type('kubectl create namespace mine');
     expect(type('cka-lab exam start mock-a --seed 1')).toMatch(

@@ -174,7 +174,9 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
       /^kubectl\n( {2}\S+ +\S.*\n)+\nCluster Architecture, Installation & Configuration\n/,
     );
     expect(type('cka-lab docs rolebinding subjects').split('\n')[0]).toBe(pageTitle('rbac'));
-    expect(type('cka-lab docs sidecar')).toMatch(/^.*sidecar.*\n[\s\S]*\n\nOther matching pages: .*\blogs\b.*\n$/i);
+    expect(type('cka-lab docs sidecar')).toMatch(
+      /^.*sidecar.*\n[\s\S]*\n\nOther matching pages: .*\blogs\b.*\nTo read the tutorial on this topic, run `cka-lab docs tutorial-pods`\.\n$/i,
+    );
     expect(type('cka-lab docs node')).toMatch(/^( {2}\S+ +\S.*\n){2,}\nRun `cka-lab docs PAGE` to read a page\.\n$/);
     expect(type('cka-lab docs zeppelin')).toBe(
       'No page matches "zeppelin". Run `cka-lab docs` to list all pages.\n=> 1\n',
