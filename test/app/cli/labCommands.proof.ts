@@ -177,7 +177,9 @@ Run \`cka-lab check\` to check your work, or \`cka-lab hint\` for a hint.
     expect(type('cka-lab docs sidecar')).toMatch(
       /^.*sidecar.*\n[\s\S]*\n\nOther matching pages: .*\blogs\b.*\nTo read the tutorial on this topic, run `cka-lab docs tutorial-pods`\.\n$/i,
     );
-    expect(type('cka-lab docs node')).toMatch(/^( {2}\S+ +\S.*\n){2,}\nRun `cka-lab docs PAGE` to read a page\.\n$/);
+    expect(type('cka-lab docs node')).toMatch(
+      /^( {2}\S+ +\S.*\n){2,}\nRun `cka-lab docs PAGE` to read a page\.\nTo read the tutorial on this topic, run `cka-lab docs tutorial-[\w-]+`\.\n$/,
+    );
     expect(type('cka-lab docs zeppelin')).toBe(
       'No page matches "zeppelin". Run `cka-lab docs` to list all pages.\n=> 1\n',
     );
