@@ -29,7 +29,7 @@ export interface FollowedHints {
 /** In seconds. A person is slower than the trial of a repair, so a repair that depends on timing fails here. */
 const pauses = { beforeCommand: 5, beforeCheck: 30 };
 
-/** The user's variables are still set. A hint's commands are for the home directory of the work host. */
+/** Returns the user's latest shell in the home directory of the work host, because a hint can use its variables. */
 const findHomeShell = ({ steps, state }: Work): SavedShell | undefined =>
   steps.findLast(({ shell }) => shell?.host === workHostOf(state).name && shell.cwd === candidateHome)?.shell;
 
