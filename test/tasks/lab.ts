@@ -3,7 +3,6 @@ import { expect } from 'vitest';
 import { type LabProof, listProofs } from '#app/proofs/lab.ts';
 import type { ProofRuns } from '#app/proofs/runs.ts';
 import { ensureScriptRun, type ProofOptions, scriptsOf } from '#app/proofs/scriptProof.ts';
-import { nameWalkthroughProof } from '#app/proofs/walkthrough/index.ts';
 import { hidesFault } from '#practice/diagnosis/hidden.ts';
 import { expectSecretKept } from '../practice/diagnosis/secrets.ts';
 import { listContradictions } from '../practice/families/statedValues.ts';
@@ -30,16 +29,13 @@ export const listProofsOfKind = ({ lab }: ProofRuns, kind: LabProof['kind']): La
   listProofs(lab, true).filter((proof) => proof.kind === kind);
 
 /** An empty list of failures proves nothing unless the scripts have run. */
-export function expectScriptsRan({ lab, byName }: ProofRuns): void {
-  const others = (['also', 'wrong'] as const).flatMap((kind) =>
-    Object.keys(lab[kind]).map((name) => `${kind}/${name}`),
-  );
+export function expectScriptsRan({ lab, byName }: ProofRuns, kinds: readonly ('also' | 'wrong')[]): void {
+  const others = kinds.flatMap((kind) => Object.keys(lab[kind]).map((name) => `${kind}/${name}`));
   expect([...byName.keys()]).toEqual(expect.arrayContaining(['solution.sh', ...others]));
 }
 
-/** These find a score that drops with time, and a weak Verify step. */
-const isInDepth = ({ kind, name }: LabProof): boolean =>
-  kind === 'stability' || kind === 'verification' || name === nameWalkthroughProof('slowly');
+/** These show that the task scores 0 at the start, and that each correct answer scores 100. */
+const isBasic = ({ kind }: LabProof): boolean => ['untouched', 'solution', 'also', 'steps'].includes(kind);
 
 export function createLabProver({ id, kind, load }: Task, seed: number): TaskProver {
   const lab = load(seed);
@@ -51,10 +47,10 @@ export function createLabProver({ id, kind, load }: Task, seed: number): TaskPro
     expect(listFailedProofs(runs, some), `${lab.id}\n${lab.task}\n`).toEqual([]);
 
   function prove(): void {
-    expectProofsToPass(proofs.filter((proof) => !isInDepth(proof)));
+    expectProofsToPass(proofs.filter(isBasic));
     if (lab.steps) return;
 
-    expectScriptsRan(runs);
+    expectScriptsRan(runs, ['also']);
     if (kind === 'goal') expect(listContradictions(lab)).toEqual([]);
     else {
       const waited = runs.byName.get('solution.sh')!.cluster.now - runs.start.state.sim.now;
@@ -65,7 +61,9 @@ export function createLabProver({ id, kind, load }: Task, seed: number): TaskPro
 
   function proveInDepth(): undefined {
     if (lab.steps) return;
-    expectProofsToPass(proofs.filter(isInDepth));
+    // The generated proofs read the verdicts of the scripts, and this test can run without `prove`.
+    expectProofsToPass(proofs.filter(({ name }) => !runs.byName.has(name)));
+    expectScriptsRan(runs, ['also', 'wrong']);
 
     // Only some seeds of a goal have an entry.
     const saved = hasOwnChecks && revealedMistakes[lab.id];

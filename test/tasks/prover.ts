@@ -2,7 +2,7 @@
 import type { Chain } from '#practice/why/types.ts';
 
 export interface TaskProver {
-  /** Proves the task's scripts and checks. */
+  /** Runs the proofs that CI keeps, which include the task's start and its correct answers. */
   prove(): void;
   /** Runs the slow proofs that CI leaves out. For a fault, it returns the answer of `why`. */
   proveInDepth?(): Chain | undefined;
