@@ -53,7 +53,7 @@ const skipTest = (fullName: string) => ({
 });
 
 describe.runIf(process.platform === 'linux')('.ci/run', () => {
-  it('waits for every step, and counts their failures', () => {
+  it('waits for every step, and counts their failures', { tags: ['nightly'] }, () => {
     expect(runCi({ numFailedTests: 1 }, { DELAY: '1', SMOKE: '1' })).toEqual([
       'failed: 1 in npm run test',
       'failed: npm run smoke --',

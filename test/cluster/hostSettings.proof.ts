@@ -73,7 +73,7 @@ it('a node that cannot connect to the API server is NotReady, and then starts th
   expect(await run(`sleep 30; ${nodeStatuses}; ${statusOf('elm')}`)).toBe('Ready Ready Ready\nRunning\n');
 });
 
-it('kubelets need the Node authorizer, while their Pods keep running', async () => {
+it('kubelets need the Node authorizer, while their Pods keep running', { tags: ['nightly'] }, async () => {
   const { run, on } = await createSession();
   await run(
     `${runPod('web', 'node01', '--image=nginx')}; sleep 20; ip=$(kubectl get pod web -o jsonpath={.status.podIP})`,
@@ -116,7 +116,9 @@ it('the API server needs its client certificate and its permission to use a kube
   `);
 });
 
-it('a kubelet with serverTLSBootstrap serves once its request is approved, and can then be verified', async () => {
+it('a kubelet with serverTLSBootstrap serves once its request is approved, and can then be verified', {
+  tags: ['nightly'],
+}, async () => {
   const { run, on } = await createSession();
   await run(runPod('elm', 'node02'));
   await on(`echo serverTLSBootstrap: true >> ${kubeletConfig}; systemctl restart kubelet; sleep 10`);
@@ -225,7 +227,7 @@ it("a Pod that uses up the node's memory is evicted", async () => {
   expect(await run(`sleep 330; ${memoryPressure}`)).toBe('KubeletHasSufficientMemory\n');
 });
 
-it('etcd does not start with a damaged database file until a snapshot is restored', async () => {
+it('etcd does not start with a damaged database file until a snapshot is restored', { tags: ['nightly'] }, async () => {
   const { run } = await createSession();
   const pki = '/etc/kubernetes/pki/etcd';
   await run(`etcdctl --cacert ${pki}/ca.crt --cert ${pki}/server.crt --key ${pki}/server.key snapshot save /root/s.db`);

@@ -49,7 +49,7 @@ it('each of several small changes at the same instant completes at once', () => 
   expect(podsAfter(0)).toBe(40);
 });
 
-it('deferring, pausing, saving and loading during a large change produce the same state', () => {
+it('deferring, pausing, saving and loading during a large change produce the same state', { tags: ['nightly'] }, () => {
   const direct = createCluster();
   const paused = createCluster();
   paused.cluster.reconcilesPerWrite = 0;
@@ -70,7 +70,7 @@ it('deferring, pausing, saving and loading during a large change produce the sam
   expect(JSON.parse(JSON.stringify(cluster.state))).toEqual(JSON.parse(JSON.stringify(direct.cluster.state)));
 });
 
-it('Pod creation stops at the limit with a FailedCreate Event', () => {
+it('Pod creation stops at the limit with a FailedCreate Event', { tags: ['nightly'] }, () => {
   const { cluster, client, podsAfter } = createCluster();
   client.create('replicasets.apps', { metadata, spec: { replicas: 20_000, selector, template: template() } });
   podsAfter(90);

@@ -119,7 +119,7 @@ it.each([
     `${apply('gateway.networking.k8s.io/v1', 'Gateway', 'front', gateway)}
 ${apply('gateway.networking.k8s.io/v1', 'HTTPRoute', 'web', route)}`,
   ],
-] as const)('follows a request through the proxy of the profile %s', (profile, kind, script) => {
+] as const)('follows a request through the proxy of the profile %s', { tags: ['nightly'] }, (profile, kind, script) => {
   const send = (fault: keyof typeof faults, host = 'a.example'): string =>
     trace(prepare(profile, `${script}\n${faults[fault]}`), `${curl} -H 'Host: ${host}' 172.30.1.200`).path.replace(
       / (route tunnel|bridge)/g,
@@ -151,7 +151,7 @@ function listCaptions(cluster: Cluster, lines: readonly string[]): string {
     .join('\n');
 }
 
-it('shows why a lookup, a Service or an open connection fails', () => {
+it('shows why a lookup, a Service or an open connection fails', { tags: ['nightly'] }, () => {
   const cluster = prepare(
     'standard',
     `${faults.local}

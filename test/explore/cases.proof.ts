@@ -22,20 +22,12 @@ describe('example', { tags: ['nightly'] }, () => {
     if (property.examples !== 'all') for (const example of property.examples) defineCase(property, ...example);
 });
 
-/** Of a property whose cases take at least this many seconds, CI runs only the newest regression. */
-const slowSeconds = 5;
+/** CI runs the regressions of a property whose cases take at most this many seconds. */
+const quickSeconds = 1;
 
 describe('regression', () => {
-  const regressions = readRegressions();
-  for (const regression of regressions) {
-    const property = getProperty(regression.property);
-    const isNewest = regression === regressions.findLast((each) => each.property === property.name);
-    defineCase(
-      property,
-      regression.subject,
-      regression.seed,
-      isNewest || property.seconds < slowSeconds ? [] : ['nightly'],
-      regression.kubernetes,
-    );
+  for (const { property: name, subject, seed, kubernetes } of readRegressions()) {
+    const property = getProperty(name);
+    defineCase(property, subject, seed, property.seconds > quickSeconds ? ['nightly'] : [], kubernetes);
   }
 });

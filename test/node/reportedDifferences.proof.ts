@@ -80,7 +80,7 @@ it('CoreDNS becomes unready when it reloads a Corefile without the ready plugin'
   expect(user.output(`${edit('s/^\\( *\\)log$/\\1ready/')}; ${ready}`)).toBe('true true 0 0');
 });
 
-it('a failed upgrade moves the old manifests back, so that a second attempt fails too', () => {
+it('a failed upgrade moves the old manifests back, so that a second attempt fails too', { tags: ['nightly'] }, () => {
   const user = new User();
   const manifests = '/etc/kubernetes/manifests';
   const read = `cat ${manifests}/kube-{apiserver,controller-manager,scheduler}.yaml`;

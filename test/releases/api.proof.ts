@@ -223,7 +223,9 @@ it('validates and prints the new kinds', async () => {
   `);
 });
 
-it('adds the default objects of v1.37 in an upgrade, and keeps the stored objects usable', async () => {
+it('adds the default objects of v1.37 in an upgrade, and keeps the stored objects usable', {
+  tags: ['nightly'],
+}, async () => {
   const run = await logIn('1.37', 'old');
   await run(
     createStatefulSet(),

@@ -197,7 +197,7 @@ it('encrypts the existing Secrets with a StorageVersionMigration', async () => {
   `);
 });
 
-it('rejects removed flags and removed or locked feature gates', async () => {
+it('rejects removed flags and removed or locked feature gates', { tags: ['nightly'] }, async () => {
   const addFlag = (program: string, flag: string): string =>
     `sudo sed -i '/- ${program}$/a\\    - ${flag}' /etc/kubernetes/manifests/${program}.yaml`;
   const printError = (program: string): string =>

@@ -31,7 +31,7 @@ function listLoadedChunks(line: string, program: keyof typeof programs = 'kubect
   ];
 }
 
-test('a command loads only the bundles that it needs', () => {
+test('a command loads only the bundles that it needs', { tags: ['nightly'] }, () => {
   listLoadedChunks('get pods');
   const lines = [
     'get pods',

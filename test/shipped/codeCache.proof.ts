@@ -1,4 +1,5 @@
 // Tests that a long run, in which V8 collects old bytecode, leaves no incomplete code cache.
+// @module-tag nightly
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

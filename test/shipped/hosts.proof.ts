@@ -60,7 +60,7 @@ candidate@base:~$ k get cm a -o yaml | sed 's/x: "2"/x: "3"/' | k diff -f - | gr
 +  x: "3"
 `,
   ],
-])('%s', (_, screen) => expect(screenAfter(linesOf(screen))).toBe(screen));
+])('%s', { tags: ['nightly'] }, (_, screen) => expect(screenAfter(linesOf(screen))).toBe(screen));
 
 it
   .skipIf(process.platform === 'win32')

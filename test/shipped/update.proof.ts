@@ -46,7 +46,7 @@ it('version --json has the commit, or null if it is unknown', () => {
   expect(run(later, 'version')).toBe('99.0.0\n');
 });
 
-it('keeps the progress, the open lab and the retries, and grades records again', () => {
+it('keeps the progress, the open lab and the retries, and grades records again', { tags: ['nightly'] }, () => {
   const { home, run, json } = createUser('records');
   run(earlier, 'start ts-service-selector');
   run(earlier, 'ssh base bash -s', run(earlier, 'solution --script'));
@@ -71,7 +71,9 @@ it('keeps the progress, the open lab and the retries, and grades records again',
   expect(json(later, 'check').points).toBe(100);
 });
 
-it('restores a missing default object only after an update, and does not repair one that was edited', () => {
+it('restores a missing default object only after an update, and does not repair one that was edited', {
+  tags: ['nightly'],
+}, () => {
   const { run } = createUser('defaults');
   const edit = `kubectl patch clusterrolebinding system:kube-scheduler --type=json \\
     -p '[{"op": "replace", "path": "/subjects/0/name", "value": "typo"}]'`;

@@ -1,4 +1,5 @@
 // A crash in the simulator must fail the proof of a task that reaches it.
+// @module-tag nightly
 import { afterEach, expect, it, vi } from 'vitest';
 import { ApiClient } from '#kubernetes/client/index.ts';
 import { Etcd } from '#kubernetes/etcd/index.ts';

@@ -101,7 +101,7 @@ it('does not ask about a lab in which nothing was changed', async () => {
 });
 
 describe.runIf(process.platform !== 'win32').each(['--simulated', '--native'])('in cka-lab shell %s', (flag) => {
-  it('asks in a typed pipeline, but not in a script', async () => {
+  it('asks in a typed pipeline, but not in a script', { tags: ['nightly'] }, async () => {
     const user = createUser();
     user.run(['start', 'gen-rbac-1-1']);
     await user.open(['shell', flag]);
@@ -120,7 +120,7 @@ describe.runIf(process.platform !== 'win32').each(['--simulated', '--native'])('
     );
   });
 
-  it('serves nothing if the user keeps the current context of a kubeconfig', async () => {
+  it('serves nothing if the user keeps the current context of a kubeconfig', { tags: ['nightly'] }, async () => {
     const user = createUser();
     const file = join(user.home, 'work.yaml');
     writeFileSync(file, work);
@@ -134,7 +134,7 @@ describe.runIf(process.platform !== 'win32').each(['--simulated', '--native'])('
     expect(readFileSync(file, 'utf8')).toBe(work);
   });
 
-  it('asks before cluster new only if the sandbox was changed', async () => {
+  it('asks before cluster new only if the sandbox was changed', { tags: ['nightly'] }, async () => {
     const user = createUser();
     const line = 'cka-lab cluster new --profile plain | cut -c1-21';
     const created = 'Created a new cluster\nHosts: base, controlp\n';
@@ -166,6 +166,7 @@ it.runIf(process.platform !== 'win32')('asks on standard error if a script redir
 
 it.runIf(process.platform !== 'win32')(
   'runs kubectl for another task if the user agrees to stop a command',
+  { tags: ['nightly'] },
   async () => {
     const user = createUser();
     const [, second] = user.run(['exam', 'start', 'placement', '--seed', '1']).stdout.match(/cka\d{4}(?= {2})/g) ?? [];
@@ -185,7 +186,7 @@ it.runIf(process.platform !== 'win32')(
 );
 
 describe('without a terminal', () => {
-  it('does not ask in a script that is piped into the simulated shell', () => {
+  it('does not ask in a script that is piped into the simulated shell', { tags: ['nightly'] }, () => {
     const user = createUser();
     user.run(['start', 'gen-rbac-1-1']);
 

@@ -14,7 +14,7 @@ Closed in tests and exams, because the real exam's documentation lacks it.
 const openText =
   /^Troubleshoot a NotReady node\n\nRepair a service\n\nThe real exam's documentation lacks this, so memorize it\.\n\n[\s\S]*systemctl unmask[\s\S]*at every boot\.\n$/;
 
-it('closes a section, its excerpts and its JSON while the clock of an exam runs', () => {
+it('closes a section, its excerpts and its JSON while the clock of an exam runs', { tags: ['nightly'] }, () => {
   const { type } = openHome();
   expect(type(closedSection)).toMatch(openText);
   expect(type('cka-lab docs is-enabled')).toMatch(/^ {2}nodes .* systemctl is-enabled kubelet containerd$/m);
@@ -29,7 +29,7 @@ it('closes a section, its excerpts and its JSON while the clock of an exam runs'
   expect(type(closedSection)).toMatch(openText);
 });
 
-it('closes a section in a test, also in its shell', () => {
+it('closes a section in a test, also in its shell', { tags: ['nightly'] }, () => {
   const { type } = openHome();
   type('cka-lab test');
   expect(type(closedSection)).toBe(closedText);
@@ -39,20 +39,24 @@ it('closes a section in a test, also in its shell', () => {
   expect(type(closedSection)).toMatch(openText);
 });
 
-it.runIf(process.platform !== 'win32')('opens a section when the user has left a test, except in its shell', () => {
-  vi.stubEnv('SHELL', '/bin/bash');
-  onTestFinished(() => void vi.unstubAllEnvs());
-  const { home, type } = openHome();
-  type('cka-lab test');
+it.runIf(process.platform !== 'win32')(
+  'opens a section when the user has left a test, except in its shell',
+  { tags: ['nightly'] },
+  () => {
+    vi.stubEnv('SHELL', '/bin/bash');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const { home, type } = openHome();
+    type('cka-lab test');
 
-  // The app does this when it closes the test's screen.
-  vi.stubEnv('CKA_LAB_HOME', join(home, 'lab'));
-  openSession().reviews.recordPresence('pause');
+    // The app does this when it closes the test's screen.
+    vi.stubEnv('CKA_LAB_HOME', join(home, 'lab'));
+    openSession().reviews.recordPresence('pause');
 
-  expect(type(closedSection)).toMatch(openText);
-  expect(type('cka-lab shell --native', `${closedSection}\n`)).toContain(closedText);
-  expect(type(closedSection)).toMatch(openText);
-});
+    expect(type(closedSection)).toMatch(openText);
+    expect(type('cka-lab shell --native', `${closedSection}\n`)).toContain(closedText);
+    expect(type(closedSection)).toMatch(openText);
+  },
+);
 
 it("ends a passage with its tasks' official page, or else with two links of its own page", () => {
   const { type } = openHome();

@@ -1,4 +1,5 @@
 // Tests the diagnosis of work in the user's own shell, whose redirections and Helm repositories are not recorded.
+// @module-tag nightly
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { openHome } from './typedHome.ts';
 

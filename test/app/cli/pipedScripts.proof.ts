@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { openHome } from './typedHome.ts';
 
-it('reviews each command of a piped solution', () => {
+it('reviews each command of a piped solution', { tags: ['nightly'] }, () => {
   const { type } = openHome();
   type('cka-lab start gen-rbac-1-1');
   type('cka-lab ssh base bash -s', type('cka-lab solution --script'));

@@ -1,4 +1,5 @@
 // `cka-lab play` without the app, with the built program and a lab home on disk.
+// @module-tag nightly
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

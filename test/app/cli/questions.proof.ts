@@ -43,7 +43,7 @@ it('asks before exam pause stops an editor', async () => {
   expect(computer.session.exam.running().state).toBe('paused');
 });
 
-it('asks before exam task stops an editor to connect a running server', async () => {
+it('asks before exam task stops an editor to connect a running server', { tags: ['nightly'] }, async () => {
   const { computer, lease } = editInExam();
   onTestFinished(registerServer(lease.directory));
 
@@ -103,7 +103,9 @@ it('replaces a lab with the recommended one only if the user agrees', async () =
   expect(computer.session.opened().lab.id).not.toBe('gen-rbac-1-1');
 });
 
-it('keeps a file of the user that took the name of a directory when a lab is reset', async () => {
+it('keeps a file of the user that took the name of a directory when a lab is reset', {
+  tags: ['nightly'],
+}, async () => {
   const computer = new Computer();
   vi.stubEnv('CKA_LAB_SHELL', '');
   computer.session.start('gen-packaging-1-642');

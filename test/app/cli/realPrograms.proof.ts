@@ -36,7 +36,7 @@ function openLab(...standIns: string[]) {
 }
 
 describe.runIf(process.platform !== 'win32')('who chooses a real program', () => {
-  it('an editor in a lab from a path', async () => {
+  it('an editor in a lab from a path', { tags: ['nightly'] }, async () => {
     const { user, readMarker } = openLab('vim', 'emacs', 'view', 'own', 'nvim');
     await user.open(['shell'], 'bash', { EDITOR: 'own', VISUAL: 'nvim -u mine' });
 
@@ -53,7 +53,7 @@ describe.runIf(process.platform !== 'win32')('who chooses a real program', () =>
     );
   });
 
-  it.runIf(findOnTestPath('vim'))('vim gets no keystrokes from a pipe', async () => {
+  it.runIf(findOnTestPath('vim'))('vim gets no keystrokes from a pipe', { tags: ['nightly'] }, async () => {
     const { user, marker } = openLab();
     await user.open(['shell']);
     await user.type(`echo kept > ./-; echo ":call writefile([], '${marker}')" > keys`);
@@ -61,15 +61,19 @@ describe.runIf(process.platform !== 'win32')('who chooses a real program', () =>
     expect(existsSync(marker)).toBe(false);
   });
 
-  it.runIf(findOnTestPath('nvim'))('Neovim starts no interpreter for a type of file', async () => {
-    const { user, bin, readMarker } = openLab('python3');
-    symlinkSync(findOnTestPath('nvim')!, join(bin, 'nvim'));
-    await user.open(['shell']);
-    await user.typeIntoEditor('echo pass > a.py; EDITOR=nvim editor a.py', 'pass', ':q\r');
-    expect(readMarker()).toBe('');
-  });
+  it.runIf(findOnTestPath('nvim'))(
+    'Neovim starts no interpreter for a type of file',
+    { tags: ['nightly'] },
+    async () => {
+      const { user, bin, readMarker } = openLab('python3');
+      symlinkSync(findOnTestPath('nvim')!, join(bin, 'nvim'));
+      await user.open(['shell']);
+      await user.typeIntoEditor('echo pass > a.py; EDITOR=nvim editor a.py', 'pass', ':q\r');
+      expect(readMarker()).toBe('');
+    },
+  );
 
-  it('an editor in a built-in lab', async () => {
+  it('an editor in a built-in lab', { tags: ['nightly'] }, async () => {
     const { user, readMarker } = openLab('emacs');
     user.run(['start', 'wl-hpa-behavior']);
     await user.open(['shell']);
@@ -77,21 +81,21 @@ describe.runIf(process.platform !== 'win32')('who chooses a real program', () =>
     expect(readMarker()).toBe('emacs in MIRROR/home/candidate: a\nemacs in /tmp: /tmp/kubectl-edit-X.yaml\n');
   });
 
-  it('the pager', async () => {
+  it('the pager', { tags: ['nightly'] }, async () => {
     const { user, readMarker } = openLab('less', 'own');
     await user.open(['shell']);
     await user.type("echo a | PAGER=own LESSOPEN='|own' less -N -olog '+!own'");
     expect(readMarker()).toBe('less in /home: -N\n');
   });
 
-  it('cka-lab', async () => {
+  it('cka-lab', { tags: ['nightly'] }, async () => {
     const { user, marker } = openLab();
     await user.open(['shell']);
     expect(await user.type(`cka-lab progress export ${marker}`)).toMatch(/^cka-lab: this command is not available/);
     expect(existsSync(marker)).toBe(false);
   });
 
-  it("the user's shell", async () => {
+  it("the user's shell", { tags: ['nightly'] }, async () => {
     const { user, marker, readMarker } = openLab();
     writeFileSync(join(user.home, '.bashrc'), `PS1='own$ '; echo "bash in $PWD" >> ${marker}`);
     await user.open(['shell', '--native']);
@@ -106,7 +110,7 @@ describe.runIf(process.platform !== 'win32')('who chooses a real program', () =>
     ],
     ['cd; k own a', 'kubectl-own in /home: a\n'],
     ['cd; curl -V', 'curl in /home: -V\n'],
-  ])("%s in the user's shell", (input, expected) => {
+  ])("%s in the user's shell", { tags: ['nightly'] }, (input, expected) => {
     const { user, readMarker } = openLab('own', 'kubectl-own', 'curl');
     user.run(['shell', '--native'], { input });
     expect(readMarker()).toBe(expected);
@@ -131,7 +135,7 @@ describe.runIf(process.platform !== 'win32')('who chooses a real program', () =>
     expect(readMarker()).toBe(`pbcopy in ${process.cwd()}:\n`);
   });
 
-  it('the programs with a fixed path', async () => {
+  it('the programs with a fixed path', { tags: ['nightly'] }, async () => {
     const { user, readMarker } = openLab('node', 'sh', 'ps');
     await user.open(['shell']);
     expect(await user.type('k create ns a; cka-lab check')).toContain('100 of 100 points');

@@ -4,7 +4,9 @@ import { node, programs } from '../../shipped/package.ts';
 import { ShellUser } from '../../shipped/shellUser.ts';
 import { Computer } from '../ui/simulatedUser/computer.ts';
 
-it('names one command that leads through the lost tasks, and reports them as repaired', async () => {
+it('names one command that leads through the lost tasks, and reports them as repaired', {
+  tags: ['nightly'],
+}, async () => {
   const computer = new Computer();
   const { exam } = computer.session;
   const run = async (line: string): Promise<string> => {
@@ -46,7 +48,7 @@ it('names one command that leads through the lost tasks, and reports them as rep
   expect(tasks.map(({ repaired }: { repaired: boolean }) => repaired)).toEqual([false, false, false, true, true]);
 });
 
-it('still opens the work of a task that another one on its subject has repaired', async () => {
+it('still opens the work of a task that another one on its subject has repaired', { tags: ['nightly'] }, async () => {
   const computer = new Computer();
   const { session } = computer;
   session.exam.start('placement', { seed: 3 });
@@ -76,7 +78,9 @@ it('retries an exam task on its host if no command was typed in a simulated shel
   expect(session.terminal()?.shells.map((shell) => shell.host)).toEqual(['base', host]);
 });
 
-it('shows the solutions of unopened tasks, whose setup can use ssh, and names the first exam in the list of reviews', async () => {
+it('shows the solutions of unopened tasks, whose setup can use ssh, and names the first exam in the list of reviews', {
+  tags: ['nightly'],
+}, async () => {
   const computer = new Computer();
   const { exam, solutions } = computer.session;
   exam.start('placement', { seed: 1 });
@@ -88,7 +92,7 @@ it('shows the solutions of unopened tasks, whose setup can use ssh, and names th
   expect((await computer.run('review', 'list')).output).toContain('First exam, task');
 });
 
-it('offers neither repairs nor solutions after an exam without a loss', async () => {
+it('offers neither repairs nor solutions after an exam without a loss', { tags: ['nightly'] }, async () => {
   const computer = new Computer();
   const { exam } = computer.session;
   for (const { n } of exam.start('placement', { seed: 1 }).tasks) {
@@ -112,6 +116,7 @@ it('offers neither repairs nor solutions after an exam without a loss', async ()
 
 it.runIf(process.platform !== 'win32')(
   "moves the simulated shell in which it is typed to the task's host",
+  { tags: ['nightly'] },
   async () => {
     const user = new ShellUser([node, programs['cka-lab']]);
     onTestFinished(() => user.close());

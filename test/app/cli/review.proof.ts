@@ -1,4 +1,5 @@
 // Tests `cka-lab review` with the built programs, as separate processes in the user's own shell.
+// @module-tag nightly
 
 import { expect, it, onTestFinished } from 'vitest';
 import { isReadOnly } from '#practice/walkthrough/readOnly.ts';

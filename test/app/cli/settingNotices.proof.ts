@@ -23,7 +23,7 @@ const limit = (subject: string): string => `${subject} is not simulated. This is
 const kubeletLimit = limit('the kubelet setting podsPerCore=2');
 const changeKubelet = 'echo podsPerCore: 2 >> /var/lib/kubelet/config.yaml; systemctl restart kubelet';
 
-it('the next command prints a notice on standard error, once', () => {
+it('the next command prints a notice on standard error, once', { tags: ['nightly'] }, () => {
   expect(stderrOf('cka-lab', 'ssh', 'root@node01', changeKubelet)).toBe(`cka-lab: ${kubeletLimit}\n`);
   expect(stderrOf('cka-lab', 'ssh', 'root@node01', 'systemctl restart kubelet')).toBe('');
   stderrOf('kubectl', 'create', 'service', 'clusterip', 'web', '--tcp=80');

@@ -118,6 +118,7 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
   for (const { shell, file } of shells.slice(1))
     it.runIf(findOnTestPath(shell) && findOnTestPath('direnv'))(
       `${shell} overrules direnv, and can be nested`,
+      { tags: ['nightly'] },
       async () => {
         const user = createUser('direnv');
         addFile(user, file, shell === 'fish' ? 'direnv hook fish | source' : `eval "$(direnv hook ${shell})"`);
@@ -223,6 +224,7 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
 
   it.runIf(findOnTestPath('pwsh'))(
     'PowerShell overrules its profile, and prompts only for a typed command',
+    { tags: ['nightly'] },
     async () => {
       const user = createUser();
       const profile = '.config/powershell/Microsoft.PowerShell_profile.ps1';
@@ -239,7 +241,7 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
     },
   );
 
-  it.runIf(findOnTestPath('pwsh'))("asks in a PowerShell that is not the lab's", async () => {
+  it.runIf(findOnTestPath('pwsh'))("asks in a PowerShell that is not the lab's", { tags: ['nightly'] }, async () => {
     const user = createUser();
     addWork(user);
     await user.open(['shell', '--native']);
@@ -260,7 +262,7 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
     expect(existsSync(join(user.home, 'MARK'))).toBe(false);
   });
 
-  it('gives the simulated curl local files, and lets the real nc replace its wrapper', () => {
+  it('gives the simulated curl local files, and lets the real nc replace its wrapper', { tags: ['nightly'] }, () => {
     const user = createUser();
     addFile(user, '../bin/nc', '#!/bin/sh\necho $$ > pid');
     const input = `k config view --raw | awk '/authority-data/ { print $2 }' | base64 -d > ca.crt
@@ -271,7 +273,7 @@ describe.runIf(process.platform !== 'win32')("the user's own shell", () => {
 });
 
 describe.runIf(process.platform !== 'win32')('a prompt', () => {
-  it('precedes a typed change to the kubeconfig of a real cluster', async () => {
+  it('precedes a typed change to the kubeconfig of a real cluster', { tags: ['nightly'] }, async () => {
     const user = createUser();
     const path = join(user.home, 'work');
     addFile(
@@ -292,7 +294,7 @@ describe.runIf(process.platform !== 'win32')('a prompt', () => {
     expect(await user.type('y')).toBe('Context "a" created.\n');
   });
 
-  it('about lost work is skipped by --yes in either position', async () => {
+  it('about lost work is skipped by --yes in either position', { tags: ['nightly'] }, async () => {
     const user = createUser();
     await user.open(['shell']);
     await user.type('cka-lab start wl-hpa-behavior; k create ns mine');
@@ -302,37 +304,41 @@ describe.runIf(process.platform !== 'win32')('a prompt', () => {
       expect(await user.type(`cka-lab ${args}; k create ns mine`)).toMatch(/namespace\/mine created\n$/);
   });
 
-  it.runIf(findOnTestPath('npx'))('appears for a typed command, also through npm, but not for a script', async () => {
-    const user = createUser('node', 'npm', 'npx');
-    const args = newCluster;
-    addFile(user, 'package.json', JSON.stringify({ scripts: { start: 'true && cka-lab', save: `cka-lab ${args}` } }));
-    addFile(user, 'node_modules/.bin/cka-lab', `#!/bin/sh\nexec '${node}' '${programs['cka-lab']}' "$@"`);
-    addFile(user, 'shims/cka-lab', '#!/bin/sh\ncka-lab "$@"; exit');
-    addFile(user, 'shimmed', `shims/cka-lab ${args}`);
-    addFile(user, 'direct', `cka-lab ${args}`);
-    addFile(user, 'indirect', `npx cka-lab ${args}`);
-    const quiet = {
-      npm_config_offline: 'true',
-      npm_config_update_notifier: 'false',
-      npm_config_loglevel: 'silent',
-      npm_config_progress: 'false',
-    };
-    await user.open(['shell', '--native'], 'bash', quiet);
-    const expectPrompt = async (line: string): Promise<void> => {
-      expect(await user.type(`${line}; echo $?`), line).toBe(eraseQuestion);
-      expect(await user.type('yq --version')).toBe('1\n');
-    };
-    const expectNone = async (line: string): Promise<void> => {
-      expect(await user.type(line), line).toMatch(created);
+  it.runIf(findOnTestPath('npx'))(
+    'appears for a typed command, also through npm, but not for a script',
+    { tags: ['nightly'] },
+    async () => {
+      const user = createUser('node', 'npm', 'npx');
+      const args = newCluster;
+      addFile(user, 'package.json', JSON.stringify({ scripts: { start: 'true && cka-lab', save: `cka-lab ${args}` } }));
+      addFile(user, 'node_modules/.bin/cka-lab', `#!/bin/sh\nexec '${node}' '${programs['cka-lab']}' "$@"`);
+      addFile(user, 'shims/cka-lab', '#!/bin/sh\ncka-lab "$@"; exit');
+      addFile(user, 'shimmed', `shims/cka-lab ${args}`);
+      addFile(user, 'direct', `cka-lab ${args}`);
+      addFile(user, 'indirect', `npx cka-lab ${args}`);
+      const quiet = {
+        npm_config_offline: 'true',
+        npm_config_update_notifier: 'false',
+        npm_config_loglevel: 'silent',
+        npm_config_progress: 'false',
+      };
+      await user.open(['shell', '--native'], 'bash', quiet);
+      const expectPrompt = async (line: string): Promise<void> => {
+        expect(await user.type(`${line}; echo $?`), line).toBe(eraseQuestion);
+        expect(await user.type('yq --version')).toBe('1\n');
+      };
+      const expectNone = async (line: string): Promise<void> => {
+        expect(await user.type(line), line).toMatch(created);
+        addWork(user);
+      };
       addWork(user);
-    };
-    addWork(user);
-    for (const program of ['cka-lab', 'npx cka-lab', 'npm start --', 'shims/cka-lab'])
-      await expectPrompt(`${program} ${args}`);
-    for (const line of ['bash direct', 'bash indirect', 'bash shimmed', 'npm run save', `cka-lab ${args} --yes`])
-      await expectNone(line);
-    await user.type('cka-lab shell');
-    await expectPrompt(`cka-lab ${args}`);
-    await expectNone(`bash -c 'cka-lab ${args}'`);
-  });
+      for (const program of ['cka-lab', 'npx cka-lab', 'npm start --', 'shims/cka-lab'])
+        await expectPrompt(`${program} ${args}`);
+      for (const line of ['bash direct', 'bash indirect', 'bash shimmed', 'npm run save', `cka-lab ${args} --yes`])
+        await expectNone(line);
+      await user.type('cka-lab shell');
+      await expectPrompt(`cka-lab ${args}`);
+      await expectNone(`bash -c 'cka-lab ${args}'`);
+    },
+  );
 });

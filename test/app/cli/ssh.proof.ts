@@ -39,7 +39,9 @@ it('runs a command with its streams and exit status, and persists only files bet
   });
 });
 
-it('passes stdin to the command unchanged, and reads commands from stdin if none is given', () => {
+it('passes stdin to the command unchanged, and reads commands from stdin if none is given', {
+  tags: ['nightly'],
+}, () => {
   const text = 'no end of line, ü'.repeat(9000);
   expect(ssh(['base', 'cat > text; wc -c < text'], text).stdout).toBe(`${Buffer.byteLength(text)}\n`);
   expect(ssh(['root@controlplane'], 'hostname\nwhoami\n').stdout).toBe('controlplane\nroot\n');
@@ -53,6 +55,7 @@ it('passes stdin to the command unchanged, and reads commands from stdin if none
 
 it.skipIf(process.platform === 'win32')(
   "leads to the task's host in a repair, and an open shell keeps its variables",
+  { tags: ['nightly'] },
   async () => {
     const user = new ShellUser([node, programs['cka-lab']]);
     onTestFinished(() => user.close());

@@ -25,7 +25,7 @@ function scriptsOf(home: string, ...argv: string[]): string[] {
   return done.stderr.split('\n').flatMap((line) => (line.endsWith('.cjs') ? [basename(line)] : []));
 }
 
-it('get and its printers do not load the lazy scripts', () => {
+it('get and its printers do not load the lazy scripts', { tags: ['nightly'] }, () => {
   const home = mkdtempSync(join(tmpdir(), 'start-'));
   try {
     // The first command creates the cluster and kubectl's cache of server data.

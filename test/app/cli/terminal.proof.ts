@@ -99,61 +99,77 @@ describe.each(shells)('$shell', ({ shell, file, prompt, setup }) => {
   // Without generated_completions, fish parses all manual pages in the background.
   const files = { 'backup.json': '', '.local/share/fish/generated_completions/none': '' };
 
-  it.runIf(isAvailable)('completes cka-lab with the script from `cka-lab completion`', async () => {
-    const home = createHome({ ...files, [file]: `${prompt}\n${setup}\n` });
-    await expectCompletions(openTerminal(home, [shell, '-i']), '>', {
-      'cka-lab sol': 'ution',
-      'cka-lab start ca-rbac-sa-d': 'eployer',
-      'cka-lab labs --lev': 'el',
-      'cka-lab labs --state=so': 'lved',
-      'cka-lab progress import back': 'up.json',
-    });
-  });
+  it.runIf(isAvailable)(
+    'completes cka-lab with the script from `cka-lab completion`',
+    { tags: ['nightly'] },
+    async () => {
+      const home = createHome({ ...files, [file]: `${prompt}\n${setup}\n` });
+      await expectCompletions(openTerminal(home, [shell, '-i']), '>', {
+        'cka-lab sol': 'ution',
+        'cka-lab start ca-rbac-sa-d': 'eployer',
+        'cka-lab labs --lev': 'el',
+        'cka-lab labs --state=so': 'lved',
+        'cka-lab progress import back': 'up.json',
+      });
+    },
+  );
 
-  it.runIf(isAvailable)('completes kubectl, k, helm and cka-lab in `cka-lab shell --native`', async () => {
-    const home = createHome({ ...files, [file]: `${prompt}\n` });
-    await expectCompletions(
-      openTerminal(home, [node, programs['cka-lab'], 'shell', '--native'], { SHELL: shell }),
-      '(cka-lab) >',
-      {
-        'kubectl desc': 'ribe',
-        'k get po -n kube-sy': 'stem',
-        'k get po --namespace=kube-sy': 'stem',
-        'k -n=kube-system get po etcd-': 'controlplane',
-        'k apply -f back': 'up.json',
-        'helm versi': 'on',
-        'cka-lab exam fin': 'ish',
-      },
-    );
-  });
+  it.runIf(isAvailable)(
+    'completes kubectl, k, helm and cka-lab in `cka-lab shell --native`',
+    { tags: ['nightly'] },
+    async () => {
+      const home = createHome({ ...files, [file]: `${prompt}\n` });
+      await expectCompletions(
+        openTerminal(home, [node, programs['cka-lab'], 'shell', '--native'], { SHELL: shell }),
+        '(cka-lab) >',
+        {
+          'kubectl desc': 'ribe',
+          'k get po -n kube-sy': 'stem',
+          'k get po --namespace=kube-sy': 'stem',
+          'k -n=kube-system get po etcd-': 'controlplane',
+          'k apply -f back': 'up.json',
+          'helm versi': 'on',
+          'cka-lab exam fin': 'ish',
+        },
+      );
+    },
+  );
 });
 
 describe.runIf(pty)('real programs', () => {
-  it.runIf(findRealProgram(['less'], /^less/))('less pages the output of a host, and starts no shell', async () => {
-    const { type, text, currentLine } = openTerminal(createHome(), [node, programs['cka-lab'], 'sandbox']);
-    await expect.poll(currentLine, waitOptions).toMatch(/base:~\$$/);
-    type('seq 101 200 | less -N\r');
-    await expect.poll(text, waitOptions).toMatch(/^ +1 101\n.* 29 129\n:$/s);
-    type('/150\r');
-    await expect.poll(text, waitOptions).toMatch(/^ +50 150\n/);
-    type('!');
-    await expect.poll(currentLine, waitOptions).toMatch(/^Command not available/);
-    type('\rq');
-    await expect.poll(text, waitOptions).toMatch(/base:~\$ seq 101 200 \| less -N\n.*base:~\$\n/);
-  });
+  it.runIf(findRealProgram(['less'], /^less/))(
+    'less pages the output of a host, and starts no shell',
+    { tags: ['nightly'] },
+    async () => {
+      const { type, text, currentLine } = openTerminal(createHome(), [node, programs['cka-lab'], 'sandbox']);
+      await expect.poll(currentLine, waitOptions).toMatch(/base:~\$$/);
+      type('seq 101 200 | less -N\r');
+      await expect.poll(text, waitOptions).toMatch(/^ +1 101\n.* 29 129\n:$/s);
+      type('/150\r');
+      await expect.poll(text, waitOptions).toMatch(/^ +50 150\n/);
+      type('!');
+      await expect.poll(currentLine, waitOptions).toMatch(/^Command not available/);
+      type('\rq');
+      await expect.poll(text, waitOptions).toMatch(/base:~\$ seq 101 200 \| less -N\n.*base:~\$\n/);
+    },
+  );
 
   const hasDash = spawnSync('dash', ['-c', '']).status === 0;
 
-  it.runIf(hasDash && findRealProgram(['diff']))("dash gets the lab's kubectl, which runs diff", async () => {
-    const manifest = '{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {key: new}}';
-    const home = createHome({ 'web.yaml': manifest });
-    const { type, text, currentLine } = openTerminal(home, [node, programs['cka-lab'], 'shell', '--native'], {
-      SHELL: 'dash',
-    });
-    await expect.poll(currentLine, waitOptions).toMatch(/^\(cka-lab\)/);
-    type('k create cm web --from-literal=key=old; KUBECTL_EXTERNAL_DIFF=diff k diff -f web.yaml; echo "exit $?"\r');
-    await expect.poll(text, waitOptions).toMatch(/\n3c3\n< {3}key: old\n---\n> {3}key: new\nexit 1\n/);
-  });
+  it.runIf(hasDash && findRealProgram(['diff']))(
+    "dash gets the lab's kubectl, which runs diff",
+    { tags: ['nightly'] },
+    async () => {
+      const manifest = '{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {key: new}}';
+      const home = createHome({ 'web.yaml': manifest });
+      const { type, text, currentLine } = openTerminal(home, [node, programs['cka-lab'], 'shell', '--native'], {
+        SHELL: 'dash',
+      });
+      await expect.poll(currentLine, waitOptions).toMatch(/^\(cka-lab\)/);
+      type('k create cm web --from-literal=key=old; KUBECTL_EXTERNAL_DIFF=diff k diff -f web.yaml; echo "exit $?"\r');
+      await expect.poll(text, waitOptions).toMatch(/\n3c3\n< {3}key: old\n---\n> {3}key: new\nexit 1\n/);
+    },
+  );
 });
 
 describe.runIf(pty)('opening the app', () => {
@@ -164,11 +180,11 @@ describe.runIf(pty)('opening the app', () => {
     ['sandbox', /sandbox[\s\S]*candidate@base:~\$/i],
     ['tutorial', /TUTORIAL {2}How Kubernetes works[\s\S]*Create a Deployment[\s\S]*candidate@base:~\$/],
     ['open', /No lab or exam is in progress\./],
-  ])('%s, when nothing is in progress', async (command, expected) => {
+  ])('%s, when nothing is in progress', { tags: ['nightly'] }, async (command, expected) => {
     await expect.poll(openApp(createHome(), command).text, waitOptions).toMatch(expected);
   });
 
-  it('open continues the current lab, and sandbox asks before it discards the lab', async () => {
+  it('open continues the current lab, and sandbox asks before it discards the lab', { tags: ['nightly'] }, async () => {
     const home = createHome();
     spawnSync(node, [programs['cka-lab'], 'start', 'ca-rbac-sa-deployer'], home);
     await expect.poll(openApp(home, 'open').text, waitOptions).toMatch(/crane-bot[\s\S]*candidate@base:~\$/);
@@ -176,7 +192,7 @@ describe.runIf(pty)('opening the app', () => {
     await expect.poll(openApp(home, 'sandbox').text, waitOptions).toMatch(/End ".*" and discard your work\?/);
   });
 
-  it('open continues the current exam task', async () => {
+  it('open continues the current exam task', { tags: ['nightly'] }, async () => {
     const home = createHome();
     for (const line of ['exam start random --tasks 2 --seed 1', 'exam task 2'])
       spawnSync(node, [programs['cka-lab'], ...line.split(' ')], home);

@@ -74,23 +74,29 @@ describe.runIf(process.platform !== 'win32')('a lab from a path', () => {
   });
 
   for (const shell of ['bash', 'zsh', 'fish', 'pwsh'])
-    it.runIf(findOnTestPath(shell))(`is followed by a script in ${shell}, but not at the prompt`, async () => {
-      const { user, write, marker } = createUser();
-      const directory = join(user.labHome, 'work', 'play-week');
-      write(buildForms(marker)['week.yaml']!);
-      user.run(['start', 'wl-hpa-behavior']);
-      await user.open(['shell', '--native'], shell);
+    it.runIf(findOnTestPath(shell))(
+      `is followed by a script in ${shell}, but not at the prompt`,
+      { tags: ['nightly'] },
+      async () => {
+        const { user, write, marker } = createUser();
+        const directory = join(user.labHome, 'work', 'play-week');
+        write(buildForms(marker)['week.yaml']!);
+        user.run(['start', 'wl-hpa-behavior']);
+        await user.open(['shell', '--native'], shell);
 
-      const output = await user.type(`cka-lab start ${user.home}/week.yaml`);
-      expect(output).toContain(`${directory}\nThis directory holds files from the lab's author.`);
-      expect(output).toContain(notice);
-      expect(await user.type('sh -c pwd')).toBe(`${user.home}\n`);
-      expect(user.run(['shell', '--native'], { shell, input: 'cka-lab --version\nsh -c pwd\n' }).stdout).toContain(
-        `${directory}\n`,
-      );
-    });
+        const output = await user.type(`cka-lab start ${user.home}/week.yaml`);
+        expect(output).toContain(`${directory}\nThis directory holds files from the lab's author.`);
+        expect(output).toContain(notice);
+        expect(await user.type('sh -c pwd')).toBe(`${user.home}\n`);
+        expect(user.run(['shell', '--native'], { shell, input: 'cka-lab --version\nsh -c pwd\n' }).stdout).toContain(
+          `${directory}\n`,
+        );
+      },
+    );
 
-  it('provides no editor, diff program or plugin to a script, and none of their settings', () => {
+  it('provides no editor, diff program or plugin to a script, and none of their settings', {
+    tags: ['nightly'],
+  }, () => {
     const { user, write, marker } = createUser();
     write({ ...buildForms(marker)['week.yaml'], load: loadHooks });
     user.run(['start', 'week.yaml']);
@@ -112,7 +118,7 @@ describe.runIf(process.platform !== 'win32')('a lab from a path', () => {
   });
 
   for (const editor of ['vim', 'vim.tiny', 'nvim', 'nano'])
-    it.runIf(findOnTestPath(editor))(`has no file that ${editor} loads`, async () => {
+    it.runIf(findOnTestPath(editor))(`has no file that ${editor} loads`, { tags: ['nightly'] }, async () => {
       const { user, write, marker } = createUser();
       const vimScript = `noautocmd write! ${marker}\n`;
       const vimFiles = [
@@ -143,7 +149,7 @@ describe.runIf(process.platform !== 'win32')('a lab from a path', () => {
       expect(existsSync(marker)).toBe(false);
     });
 
-  it.runIf(findOnTestPath('nvim'))("lets Neovim copy to the user's clipboard", async () => {
+  it.runIf(findOnTestPath('nvim'))("lets Neovim copy to the user's clipboard", { tags: ['nightly'] }, async () => {
     const { user, write, marker } = createUser();
     write({
       'week.yaml': stringify({ task, checks: checkThat('true'), files: { note: 'damask\n' }, given: ['note'] }),
@@ -160,7 +166,7 @@ describe.runIf(process.platform !== 'win32')('a lab from a path', () => {
     expect(readFileSync(marker, 'utf8')).toBe('damask\n');
   });
 
-  it("shows paths that work in the user's own shell", async () => {
+  it("shows paths that work in the user's own shell", { tags: ['nightly'] }, async () => {
     const { user, write } = createUser();
     const lab = {
       task: 'Run `cp ~/order.txt ./cloth.txt`.',
@@ -187,13 +193,13 @@ describe.runIf(process.platform !== 'win32')('a lab from a path', () => {
   it.each([
     [["kubectl create cronjob a --image=busybox --schedule='*/5 * * * *' -- true", 'sleep 86400']],
     [['sleep 34560000']],
-  ])('opens with the setup %j', (prepare) => {
+  ])('opens with the setup %j', { tags: ['nightly'] }, (prepare) => {
     const { user, write } = createUser();
     write({ 'week.yaml': stringify({ task, checks: checkThat('true'), prepare }) });
     expect(user.run(['start', 'week.yaml'])).toMatchObject({ stderr: '', status: 0 });
   });
 
-  it('is refused if it sleeps or matches for too long', () => {
+  it('is refused if it sleeps or matches for too long', { tags: ['nightly'] }, () => {
     const { user, write } = createUser();
     const start = (fields: object) => {
       write({ 'week.yaml': stringify({ task, checks: checkThat('true'), ...fields }) });

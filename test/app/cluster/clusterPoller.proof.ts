@@ -23,7 +23,7 @@ it('marks the cluster as the sandbox, except while a tutorial is open', () => {
 
 const pause = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
-it("sees other processes' writes and their later effects without blocking them", async () => {
+it("sees other processes' writes and their later effects without blocking them", { tags: ['nightly'] }, async () => {
   const worker = openLab(home);
   const poller = new ClusterPoller(openLab(home));
   const steps = new TraceStepCache();

@@ -11,6 +11,7 @@ const built = Date.parse('2026-12-31T23:30:00Z');
 
 it.each(['2027-01-01T00:10:00Z', '2027-02-14T08:30:00Z'])(
   'a cluster built at the end of a year and started at %s',
+  { tags: ['nightly'] },
   (startedAt) => {
     const made = Cluster.settled({ profile: 'standard', release: currentRelease, now: built });
     const state = unpackCluster(timeShiftSavedCluster(packCluster(made), made, Date.parse(startedAt)));

@@ -57,6 +57,7 @@ it.skipIf(process.platform === 'win32')('preserves a write that the host rejects
 
 it.skipIf(process.platform === 'win32')(
   "the editor's shell runs on the host, and each sees the other's writes",
+  { tags: ['nightly'] },
   async () => {
     installFakeEditor(
       'echo saved > "$1"; "$SHELL" -c "hostname; whoami; cat x > copy; kubectl get ns default -o name; echo \\$do" > out; cat copy >> out',

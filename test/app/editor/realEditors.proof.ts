@@ -86,6 +86,7 @@ async function openSandbox({ path = '', installedAs, insert, saveAndExit }: Real
 for (const editor of editors)
   describe.skipIf(!pty || process.platform === 'win32' || !editor.path)(`the real ${editor.name}`, () => {
     const { command } = editor;
+    const tags = editor.name === 'vim' ? [] : ['nightly'];
 
     it('edits a generated manifest by its relative name', async () => {
       const { run, edit } = await openSandbox(editor);
@@ -97,7 +98,7 @@ for (const editor of editors)
       ]);
     });
 
-    it('edits by every kind of path, with sudo, on a node, and for kubectl edit', async () => {
+    it('edits by every kind of path, with sudo, on a node, and for kubectl edit', { tags }, async () => {
       const { child, see, run, edit } = await openSandbox(editor);
       const expectEdited = async (line: string, path: string, word: string): Promise<void> => {
         await run(`echo 'key: ${word}' | ${line.startsWith('sudo') ? 'sudo ' : ''}tee ${path}`);
@@ -129,7 +130,7 @@ for (const editor of editors)
       await expectEdited(`sudo ${command} h.yaml`, '/etc/kubernetes/h.yaml', 'protected');
     });
 
-    it('creates a file that is named in the editor, in the working directory', async () => {
+    it('creates a file that is named in the editor, in the working directory', { tags }, async () => {
       const { see, prompt, press, run } = await openSandbox(editor);
       await run('mkdir work; cd work');
       await press(
@@ -141,7 +142,7 @@ for (const editor of editors)
       expect(await run('cat ~/work/new.txt')).toEqual(['', 'base']);
     });
 
-    it('opens the output of a command', async () => {
+    it('opens the output of a command', { tags }, async () => {
       const { see, prompt, press, run } = await openSandbox(editor);
       await press([[`printf 'metadata:\\n  name: web\\n' | ${command} -\r`, /^ {2}name: web/m]]);
       // Pico opens a copy, and so has a name for it.
@@ -167,7 +168,7 @@ function wrapVim(script: string): RealEditor {
 }
 
 describe.skipIf(!pty || process.platform === 'win32' || !realVim.path)('a vim that fails its test', () => {
-  it('edits plain copies if it ignores the autocommands, with one notice', async () => {
+  it('edits plain copies if it ignores the autocommands, with one notice', { tags: ['nightly'] }, async () => {
     const { run, edit, seen } = await openSandbox(wrapVim(`exec "$vim" --cmd 'set eventignore=all' "$@"`));
     await run('echo first > /tmp/a.txt; kubectl create configmap web --from-literal=key=stored');
     await edit('vim /tmp/a.txt', 'first');
@@ -178,7 +179,7 @@ describe.skipIf(!pty || process.platform === 'win32' || !realVim.path)('a vim th
     expect(await run(read)).toEqual(['new-first', 'new-stored']);
   });
 
-  it('is replaced by the built-in editor if it cannot write', async () => {
+  it('is replaced by the built-in editor if it cannot write', { tags: ['nightly'] }, async () => {
     const { run, press, seen, prompt } = await openSandbox(wrapVim('exec "$vim" -m "$@"'));
     await press([
       ['vim a.txt\r', /\^S Save/],
@@ -192,17 +193,21 @@ describe.skipIf(!pty || process.platform === 'win32' || !realVim.path)('a vim th
 
 const joe = findRealProgram(['joe'], /Joe/, '--help');
 
-it.skipIf(!pty || !joe)('edits with another real editor, which the user has configured', async () => {
-  const { run, edit } = await openSandbox(
-    {
-      ...{ name: 'joe', path: joe, installedAs: 'joe', command: 'vim' },
-      insert: (_, text) => [[text]],
-      saveAndExit: [['\x0bx']],
-    },
-    'joe',
-  );
-  await run('echo first > a.txt; echo second > /tmp/b.txt');
-  await edit('vim a.txt', 'first');
-  await edit('vim /tmp/b.txt', 'second');
-  expect(await run('cat a.txt /tmp/b.txt')).toEqual(['new-first', 'new-second']);
-});
+it.skipIf(!pty || !joe)(
+  'edits with another real editor, which the user has configured',
+  { tags: ['nightly'] },
+  async () => {
+    const { run, edit } = await openSandbox(
+      {
+        ...{ name: 'joe', path: joe, installedAs: 'joe', command: 'vim' },
+        insert: (_, text) => [[text]],
+        saveAndExit: [['\x0bx']],
+      },
+      'joe',
+    );
+    await run('echo first > a.txt; echo second > /tmp/b.txt');
+    await edit('vim a.txt', 'first');
+    await edit('vim /tmp/b.txt', 'second');
+    expect(await run('cat a.txt /tmp/b.txt')).toEqual(['new-first', 'new-second']);
+  },
+);

@@ -38,7 +38,7 @@ it('reports a check that counts test Pods', () => {
   ]);
 });
 
-it('reports a check that counts debug containers', () => {
+it('reports a check that counts debug containers', { tags: ['nightly'] }, () => {
   const conditions = [{ that: 'size(object.spec.?ephemeralContainers.orValue([])) == 0', expect: 'none' }];
   const checks = [{ kind: 'object', resource: 'pods', namespace: 'mill', name: 'web', conditions }];
   expect(prove('stability', { ...hasEvents, checks })).toEqual([

@@ -53,7 +53,7 @@ it('responds to pipelined requests in order', async () => {
   expect([...answers.matchAll(/HTTP\/1\.1 (\d+)/g)].map(([, code]) => code)).toEqual(['200', '200', '404']);
 });
 
-it('partial requests do not block other clients', async () => {
+it('partial requests do not block other clients', { tags: ['nightly'] }, async () => {
   const slow = Array.from({ length: 50 }, () =>
     lab.raw(
       'POST /api/v1/namespaces HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{',
@@ -114,7 +114,7 @@ it('rejects deeply nested and long bodies', async () => {
   expect(names.code).toBe(422);
 });
 
-it('refuses connections while the API server is down', async () => {
+it('refuses connections while the API server is down', { tags: ['nightly'] }, async () => {
   const own = await TestApiServer.start();
   const [host] = own.cluster.state.hosts;
   const { 'kube-apiserver': program } = host?.processes ?? {};

@@ -92,7 +92,7 @@ describe.skipIf(programs.size === 0)('helm', () => {
         child.on('close', () => resolve(text));
       });
 
-  it.each([...programs])('%s installs, upgrades and rolls back', async (major, program) => {
+  it.each([...programs])('%s installs, upgrades and rolls back', { tags: ['nightly'] }, async (major, program) => {
     const release = `v${major}`;
     const helm = helmOf(program);
     const replicas = async (): Promise<number> =>

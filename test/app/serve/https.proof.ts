@@ -301,7 +301,7 @@ describe('writing', () => {
 });
 
 describe('watching', () => {
-  it('streams existing objects and changes line by line, and ends at the timeout', async () => {
+  it('streams existing objects and changes line by line, and ends at the timeout', { tags: ['nightly'] }, async () => {
     const watch = lab.watch(`${pods}?watch=true&labelSelector=app%3Dweb`);
     await lab.post(pods, podOf('web'));
     await lab.post(pods, podOf('other'));
@@ -326,7 +326,7 @@ describe('watching', () => {
     expect(bad.code).toBe(422);
   });
 
-  it('serves 200 concurrent watches', async () => {
+  it('serves 200 concurrent watches', { tags: ['nightly'] }, async () => {
     const watches = Array.from({ length: 200 }, () =>
       lab.watch('/api/v1/namespaces/default/configmaps?watch=true&fieldSelector=metadata.name%3Dseen-by-all'),
     );

@@ -1,5 +1,6 @@
 // Tests the server with the Python Kubernetes client: object round trips and watches. Skipped if the client is not
 // installed.
+// @module-tag nightly
 import { spawn, spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TestApiServer } from './fixture.ts';

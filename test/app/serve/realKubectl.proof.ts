@@ -174,7 +174,7 @@ describe.skipIf(!program)('a real kubectl', () => {
       child.on('close', (status) => resolve({ ...answered, status: status ?? -1 }));
     });
 
-  it('prints the same output as the simulated kubectl', async () => {
+  it('prints the same output as the simulated kubectl', { tags: ['nightly'] }, async () => {
     const wrong: unknown[] = [];
     for (const line of commands) {
       const argv = argvOf(line);

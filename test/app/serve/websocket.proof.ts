@@ -89,7 +89,7 @@ function exec(query: string, frames: readonly Buffer[] = [], protocol = 'v5.chan
 
 const stdin = (text: string): Buffer => masked(2, Buffer.concat([Buffer.from([0]), Buffer.from(text)]));
 
-it('exec streams stdout, stderr, the exit status and stdin', async () => {
+it('exec streams stdout, stderr, the exit status and stdin', { tags: ['nightly'] }, async () => {
   await waitUntil(
     () =>
       lab.cluster

@@ -1,4 +1,5 @@
 // Tests that an item that was prepared ahead opens without a setup, and is the one that the user would have got anyway.
+// @module-tag nightly
 import { expect, it } from 'vitest';
 import type { Session } from '#practice/session/index.ts';
 import { prepareUpcomingItem, type UpcomingItem } from '#practice/session/upcoming.ts';

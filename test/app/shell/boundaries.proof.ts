@@ -37,7 +37,9 @@ it('docs/boundaries.md names every file that can start a process or open a conne
 });
 
 describe.skipIf(process.platform === 'win32')('real programs', () => {
-  it('does not run a real program that a variable, a plugin name or a kubeconfig names', async () => {
+  it('does not run a real program that a variable, a plugin name or a kubeconfig names', {
+    tags: ['nightly'],
+  }, async () => {
     const terminal = new TerminalFixture();
     for (const name of ['tool', 'kubectl-tool']) terminal.install(name, recordCall);
     const tool = join(terminal.folder, 'bin', 'tool');

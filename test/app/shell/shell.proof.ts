@@ -359,7 +359,7 @@ it.each([
   expect(chooseEditor(asked, { PATH: ['', folder].join(delimiter), EDITOR: own })?.command).toBe(expected);
 });
 
-it('Ctrl-C stops tcpdump, which prints its statistics', async () => {
+it('Ctrl-C stops tcpdump, which prints its statistics', { tags: ['nightly'] }, async () => {
   const { status, text } = await typed('sudo tcpdump -tnqi lo port 9 & sleep 0.1; nc -z 127.0.0.1 9; fg', {
     meanwhile: (running) => setTimeout(() => running.interrupt(), 2_500),
   });

@@ -79,7 +79,7 @@ it.each([3, 4])("continues in the terminal of an exam's connected task in format
   expect(session.exam.terminal.read()).toMatchSnapshot();
 });
 
-it('does not count a task that was created in advance as opened, and can open it', () => {
+it('does not count a task that was created in advance as opened, and can open it', { tags: ['nightly'] }, () => {
   const { session, store } = openSaved('0.1.0-format-3.json.br', 'exam');
   const listOpened = () => session.exam.view()?.tasks.flatMap(({ n, state }) => (state === 'new' ? [] : n));
   const before = listOpened();

@@ -35,7 +35,7 @@ const names = (home: string): string[] =>
 const newHome = (): string => mkdtempSync(join(folder, 'home-'));
 
 describe('save file', () => {
-  it('applies every one of many concurrent commands', async () => {
+  it('applies every one of many concurrent commands', { tags: ['nightly'] }, async () => {
     const home = newHome();
     const statuses = await Promise.all(Array.from({ length: 40 }, (_, i) => ended(start(home, 'add', `n${i}`))));
     expect(new Set(statuses)).toEqual(new Set([0]));
@@ -43,7 +43,7 @@ describe('save file', () => {
     expect(readdirSync(home).sort()).toEqual(['cluster.json', 'cluster.previous.json']);
   });
 
-  it('holds either the old or the new state when commands are killed', async () => {
+  it('holds either the old or the new state when commands are killed', { tags: ['nightly'] }, async () => {
     const home = newHome();
     let before = 0;
     for (let round = 0; round < 6; round++) {
@@ -90,7 +90,7 @@ describe('save file', () => {
     expect(names(home)).toEqual(['one']);
   });
 
-  it('reports a missing previous generation, and starts fresh the next time', () => {
+  it('reports a missing previous generation, and starts fresh the next time', { tags: ['nightly'] }, () => {
     const home = newHome();
     writeFileSync(join(home, 'cluster.json'), 'nonsense');
     expect(
@@ -113,7 +113,7 @@ describe('save file', () => {
     expect(readFileSync(join(home, 'cluster.json'), 'utf8')).toBe(text);
   });
 
-  it('takes over a stale lock', () => {
+  it('takes over a stale lock', { tags: ['nightly'] }, () => {
     const home = newHome();
     const left = (part: object): string => JSON.stringify({ ...currentOwner(), ...part });
     // Locks from a dead process, a reused PID, before the last boot, and a write truncated by a power failure.

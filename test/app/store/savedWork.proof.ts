@@ -71,7 +71,9 @@ function leaveMirror(terminal: TerminalFixture, written: Readonly<Record<string,
 }
 
 describe.skipIf(process.platform === 'win32')('editors', () => {
-  it('syncs each write while the editor is open, and shows it the changes of other windows', async () => {
+  it('syncs each write while the editor is open, and shows it the changes of other windows', {
+    tags: ['nightly'],
+  }, async () => {
     const terminal = new TerminalFixture();
     terminal.install('vi', 'echo first > "$1"; until [ -f other ]; do sleep 0.05; done; cat other >> "$1"');
     const line = terminal.start('vi x; cat x other');
@@ -140,7 +142,7 @@ Vim had unsaved changes. To recover them, run this on your computer and save wit
     expect(terminal.openShell().screen).toBe('');
   });
 
-  it('never writes to a cluster that another window has replaced', async () => {
+  it('never writes to a cluster that another window has replaced', { tags: ['nightly'] }, async () => {
     const terminal = new TerminalFixture();
     terminal.install('vi', 'hold; echo text > "$1"');
     const line = terminal.start('vi x; touch after');
@@ -266,7 +268,7 @@ describe('a lab home that cannot be written', () => {
     expect(await terminal.type('kubectl get svc -o name')).toBe('service/kubernetes\n');
   });
 
-  it('opens an exam task on the next attempt if its cluster could not be saved', () => {
+  it('opens an exam task on the next attempt if its cluster could not be saved', { tags: ['nightly'] }, () => {
     const terminal = new TerminalFixture();
     const store = createDiskSessionStore(terminal.home, terminal.openLease());
     const { exam } = new Session(store);

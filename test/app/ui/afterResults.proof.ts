@@ -20,7 +20,7 @@ it("says that a repair leaves the test's score as it is", async () => {
   expect(screen.match(/(?<=100 of 100 points\s+)\S.*/)?.[0]).toBe("0 → retest Thu · Repaired. The test's score stays");
 });
 
-it('leads the result of a won retest with its gain', async () => {
+it('leads the result of a won retest with its gain', { tags: ['nightly'] }, async () => {
   const computer = new Computer();
   const { session } = computer;
   session.startTest('gen-rbac-1-1');
@@ -50,7 +50,7 @@ it('leads the result of a won retest with its gain', async () => {
   );
 });
 
-it('starts a solved exam task as a new lab', async () => {
+it('starts a solved exam task as a new lab', { tags: ['nightly'] }, async () => {
   const computer = new Computer();
   const { session } = computer;
   const { lab } = session.exam.start('placement', { seed: 1 }).tasks[3]!;
@@ -69,7 +69,7 @@ it('starts a solved exam task as a new lab', async () => {
 it.each([
   ['is running', 60],
   ['ran out while the app was closed', 86_400],
-])('removes an exam from Home that %s and is finished in another window', async (_, seconds) => {
+])('removes an exam from Home that %s and is finished in another window', { tags: ['nightly'] }, async (_, seconds) => {
   const computer = new Computer();
   const { exam } = computer.session;
   exam.start('placement', { seed: 1 });

@@ -36,7 +36,9 @@ it.each(sizes)('shows the task and the terminal at %dx%d', async (columns, rows)
   expect(frame().split('\n')[y]?.slice(0, x)).toMatch(/base:~\$ half$/);
 });
 
-it('edits, searches and continues lines, and Ctrl-C interrupts the running command', async () => {
+it('edits, searches and continues lines, and Ctrl-C interrupts the running command', {
+  tags: ['nightly'],
+}, async () => {
   const { frame, type, deps } = openTestApp(80, 24);
   await type('2', keys.down, '\r', 'first one\rsecond \\\rpart\r', keys.ctrlR, 'first');
   expect(frame()).toContain("(reverse-i-search)`first': first one");
@@ -66,7 +68,7 @@ it('completes unique matches and lists ambiguous ones', async () => {
   expect(frame()).toContain('base:~$ k get pod\npods          podtemplates\ncandidate@base:~$ k get pod\n');
 });
 
-it.each(sizes)('has a built-in editor at %dx%d', async (columns, rows) => {
+it.each(sizes)('has a built-in editor at %dx%d', { tags: ['nightly'] }, async (columns, rows) => {
   const { frame, type } = openTestApp(columns, rows);
   await type('2', keys.down, '\r', 'edit\r', keys.down, '\x1b[F', '\rlabels: {}', keys.up, keys.up, '\x0b');
   expect(frame()).toMatchSnapshot('editor');
@@ -88,7 +90,7 @@ it('resizes the task pane', async () => {
   ).toBe(5);
 });
 
-it('confirms before discarding an open lab', async () => {
+it('confirms before discarding an open lab', { tags: ['nightly'] }, async () => {
   const { frame, type, app } = openTestApp(80, 24);
   await type('2', keys.down, '\r', 'touch a\r', keys.f6, '2', keys.down, '\r');
   expect(frame()).toContain('\n Discard your work in "A web server" and switch labs?\n\n  Enter  Cancel   y Yes');

@@ -37,7 +37,9 @@ it.each(sizes)('shows the sandbox and the tutorial at %dx%d', async (columns, ro
   expect(maskDiagram(app.frame())).toMatchSnapshot('tutorial');
 });
 
-it('stops a component as an administrator would, shows pending work, and restarts it', async () => {
+it('stops a component as an administrator would, shows pending work, and restarts it', {
+  tags: ['nightly'],
+}, async () => {
   const { type, cluster, pass } = createKubectlTerminal();
   const app = openTestApp(100, 30, { observeCluster: observerFactory(cluster) });
   app.app.navigate('live');

@@ -109,7 +109,7 @@ it.each([
   expect(frame().split('\n')).toHaveLength(rows);
 });
 
-it('selects with the arrow keys, describes with Enter, and stops watching on exit', async () => {
+it('selects with the arrow keys, describes with Enter, and stops watching on exit', { tags: ['nightly'] }, async () => {
   const { app, frame, type, deps } = openTestApp(80, 24, {
     observeCluster: observerFactory(createKubectlTerminal().cluster),
   });

@@ -38,7 +38,7 @@ it('writes a manifest to a file and inserts commands at the prompt', async () =>
   expect(deps.shell.lines).toEqual([]);
 });
 
-it('reopens at the last position, and opens a search result at the match', async () => {
+it('reopens at the last position, and opens a search result at the match', { tags: ['nightly'] }, async () => {
   const { frame, type } = await openLab(80, 24);
   await type(keys.f8, '/costs', '\r');
   expect(frame()).toContain('What it costs');
@@ -128,16 +128,20 @@ it('opens without a page in a test, and forgets the search in the next one', asy
   expect(frame()).not.toMatch(/claims|A claim asks/);
 });
 
-it.each(['claims', 'network', '볼륨'])('starts the search when "%s" is typed, also on an open page', async (word) => {
-  const search = async (prefix: string): Promise<string[]> => {
-    const { frame, type } = await openLab(80, 24);
-    await type(keys.f8, ...prefix, ...word);
-    const inList = frame();
-    await type(keys.escape, '/costs', '\r', ...prefix, ...word);
-    return [inList, frame()];
-  };
-  expect(await search('')).toEqual(await search('/'));
-});
+it.each(['claims', 'network', '볼륨'])(
+  'starts the search when "%s" is typed, also on an open page',
+  { tags: ['nightly'] },
+  async (word) => {
+    const search = async (prefix: string): Promise<string[]> => {
+      const { frame, type } = await openLab(80, 24);
+      await type(keys.f8, ...prefix, ...word);
+      const inList = frame();
+      await type(keys.escape, '/costs', '\r', ...prefix, ...word);
+      return [inList, frame()];
+    };
+    expect(await search('')).toEqual(await search('/'));
+  },
+);
 
 it.each(['fix', 'xargs', 'fxy'])(
   'does not finish an exam when "%s" and Enter are typed on its list of tasks',

@@ -64,22 +64,26 @@ it('waits for Enter before the timer of the first round starts', async () => {
   expect(runner.view()).toMatchObject({ id: 'dr-uncordon', n: 1, elapsed: 2000 });
 });
 
-it.each(sizes)('runs a round of the announced length without function keys at %dx%d', async (columns, rows) => {
-  const { frame, type, enter, solution } = await openRound(columns, rows);
-  await type('\r');
-  await enter(7, 'kubectl patch node NAME -p \'{"spec":{"unschedulable":false}}\'');
-  expect(frame()).toMatchSnapshot('shorter command');
-  await type('\r');
-  await enter(5, 'k create pc NAME --value=1');
-  expect(frame()).toMatchSnapshot('near miss');
-  await type(keys.menu, 's');
-  expect(frame()).toMatchSnapshot('practice');
-  const withSolution = frame();
-  await type(keys.escape, `${keys.menu}s`);
-  expect(frame()).toBe(withSolution);
-  await enter(5, solution());
-  expect(frame()).toContain('1 of 2 solved');
-});
+it.each(sizes)(
+  'runs a round of the announced length without function keys at %dx%d',
+  { tags: ['nightly'] },
+  async (columns, rows) => {
+    const { frame, type, enter, solution } = await openRound(columns, rows);
+    await type('\r');
+    await enter(7, 'kubectl patch node NAME -p \'{"spec":{"unschedulable":false}}\'');
+    expect(frame()).toMatchSnapshot('shorter command');
+    await type('\r');
+    await enter(5, 'k create pc NAME --value=1');
+    expect(frame()).toMatchSnapshot('near miss');
+    await type(keys.menu, 's');
+    expect(frame()).toMatchSnapshot('practice');
+    const withSolution = frame();
+    await type(keys.escape, `${keys.menu}s`);
+    expect(frame()).toBe(withSolution);
+    await enter(5, solution());
+    expect(frame()).toContain('1 of 2 solved');
+  },
+);
 
 it('opens a new shell on Ctrl-D, and ends the round on F6', async () => {
   const { frame, type, enter } = await openRound(80, 24);

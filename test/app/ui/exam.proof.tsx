@@ -34,19 +34,23 @@ it('gives the task the whole width of a wide window until Docs is opened', async
   expect(frame()).not.toMatch(/Press F8|╭/);
 });
 
-it.each(sizes)('shows every screen of an exam without a function key at %dx%d', async (columns, rows) => {
-  const { frame, type } = await openExam(columns, rows);
-  await type('k get nodes\r');
-  expect(frame()).toMatchSnapshot('first task');
-  await type(keys.menu, 'f', keys.menu, 'n', keys.menu);
-  expect(frame()).toMatchSnapshot('menu of the second task');
-  await type('e', 'two: look again', keys.f6, keys.f6, 'a');
-  expect(frame()).toMatchSnapshot('tasks');
-  await type('x');
-  expect(frame()).toContain('Finish the exam? 2 tasks are not marked as');
-  await type('\r');
-  expect(frame()).toMatch(/not passed/i);
-});
+it.each(sizes)(
+  'shows every screen of an exam without a function key at %dx%d',
+  { tags: ['nightly'] },
+  async (columns, rows) => {
+    const { frame, type } = await openExam(columns, rows);
+    await type('k get nodes\r');
+    expect(frame()).toMatchSnapshot('first task');
+    await type(keys.menu, 'f', keys.menu, 'n', keys.menu);
+    expect(frame()).toMatchSnapshot('menu of the second task');
+    await type('e', 'two: look again', keys.f6, keys.f6, 'a');
+    expect(frame()).toMatchSnapshot('tasks');
+    await type('x');
+    expect(frame()).toContain('Finish the exam? 2 tasks are not marked as');
+    await type('\r');
+    expect(frame()).toMatch(/not passed/i);
+  },
+);
 
 it('applies each key of a burst to the task that the previous key has opened', async () => {
   const { app, frame, type } = await openExam();
@@ -88,7 +92,9 @@ it('translates the footer and the menu, but not the task', async () => {
   expect(frame()).toMatchSnapshot();
 });
 
-it('warns once at each threshold, stops the clock while paused, and ends the exam when time is up', async () => {
+it('warns once at each threshold, stops the clock while paused, and ends the exam when time is up', {
+  tags: ['nightly'],
+}, async () => {
   const { frame, type, deps, app } = await openExam(80, 24, {}, true);
   const at = async (minutes: number): Promise<string> => {
     deps.clock.now = minutes * 60_000;
@@ -159,7 +165,7 @@ it('resumes at the current exam task when reopened', async () => {
   expect(frame()).toMatch(/^ {2}EXAM {3}Task 2 of 3, 30% +2:00:00 left\n\n ssh cka5242 .*Connect/);
 });
 
-it('keeps notes across tasks, and reveals no more about a task than its text', async () => {
+it('keeps notes across tasks, and reveals no more about a task than its text', { tags: ['nightly'] }, async () => {
   const { frame, type } = await openExam(80, 24);
   await type(notes, 'two: look again\r', keys.escape, keys.f7, notes);
   expect(frame()).toMatchSnapshot('notes');

@@ -41,7 +41,7 @@ async function startExam() {
 }
 
 describe.skipIf(!pty || process.platform === 'win32')('the terminal of an exam', () => {
-  it('records an ssh only for the task that it connects to', async () => {
+  it('records an ssh only for the task that it connects to', { tags: ['nightly'] }, async () => {
     const { app, cli, first, second } = await startExam();
     await app.run('exit', `logout\nConnection to ${first} closed.\n`, 'base');
     await app.run(`ssh ${second}`, '', second);
@@ -51,7 +51,9 @@ describe.skipIf(!pty || process.platform === 'win32')('the terminal of an exam',
     expect([listLines(1), listLines(2)]).toEqual([[`ssh ${first}`, 'exit'], [`ssh ${second}`]]);
   });
 
-  it('keeps its host, its command and its input line when another task is displayed', async () => {
+  it('keeps its host, its command and its input line when another task is displayed', {
+    tags: ['nightly'],
+  }, async () => {
     const { app, cli, first, second } = await startExam();
     await app.press('read word; k create cm $word\rhal', '\nhal');
     await app.press(f7, 'Task 2 of 2');
@@ -69,7 +71,9 @@ describe.skipIf(!pty || process.platform === 'win32')('the terminal of an exam',
     await app.run('cat name', `${second}\n`, first);
   });
 
-  it('asks before it stops a command, and restores tabs on the hosts of different tasks', async () => {
+  it('asks before it stops a command, and restores tabs on the hosts of different tasks', {
+    tags: ['nightly'],
+  }, async () => {
     const { app, cli, first, second } = await startExam();
     await app.press('x=kept; k get ns default -w | cat\r', 'Active');
     await app.press(`${menu}t`, '2 base');

@@ -201,7 +201,7 @@ it.each([
       1,
     ),
   ],
-])('draws random trees with %s as Ink does', async (_, trees) => {
+])('draws random trees with %s as Ink does', { tags: ['nightly'] }, async (_, trees) => {
   const property = fc.property(trees, async (tree) => {
     const { ours, inks } = drawWithBoth(tree);
     expect(await readCells(ours)).toEqual(await readCells(inks));

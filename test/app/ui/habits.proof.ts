@@ -23,7 +23,7 @@ const readTerminal = (screen: string): string =>
     .trimEnd();
 
 describe.runIf(pty && process.platform !== 'win32' && findRealProgram(['vim']))('the habits of bash', () => {
-  it.each(['sandbox', 'shell'])('work in cka-lab %s', async (command) => {
+  it.each(['sandbox', 'shell'])('work in cka-lab %s', { tags: ['nightly'] }, async (command) => {
     const terminal = start(118, 30, undefined, command.split(' '));
     const poll = (message: string) => expect.poll(() => readTerminal(terminal.seen()), { ...patience, message });
     await terminal.see('candidate@base');

@@ -13,7 +13,7 @@ import { fakeMachine } from './fakes.ts';
 import { createBusyStudent, openHome } from './study.ts';
 import { keys, waitForStableFrame } from './window.tsx';
 
-it('asks one question at a time on the first start, and only then', async () => {
+it('asks one question at a time on the first start, and only then', { tags: ['nightly'] }, async () => {
   const student = new Student();
   const { frame, type } = await openHome(student, 80, 24);
   expect(frame()).toMatchSnapshot('experience');
@@ -72,18 +72,22 @@ it.each([
   [160, 45, 'en'],
   [80, 24, 'ko'],
   [50, 12, 'en'],
-])('shows the estimate, the list, the bars and the skills at %dx%d in %s', async (columns, rows, language) => {
-  const { frame, type } = await openHome(createBusyStudent(), columns, rows, language);
-  const home = frame();
-  expect(home).toMatchSnapshot('home');
-  expect(home.split('\n')).toHaveLength(rows);
-  await type('\t');
-  expect(frame()).toMatchSnapshot('skills');
-  await type('\r');
-  expect(frame()).toMatchSnapshot('exercises');
-  await type(keys.escape, keys.escape);
-  expect(frame()).toBe(home);
-});
+])(
+  'shows the estimate, the list, the bars and the skills at %dx%d in %s',
+  { tags: ['nightly'] },
+  async (columns, rows, language) => {
+    const { frame, type } = await openHome(createBusyStudent(), columns, rows, language);
+    const home = frame();
+    expect(home).toMatchSnapshot('home');
+    expect(home.split('\n')).toHaveLength(rows);
+    await type('\t');
+    expect(frame()).toMatchSnapshot('skills');
+    await type('\r');
+    expect(frame()).toMatchSnapshot('exercises');
+    await type(keys.escape, keys.escape);
+    expect(frame()).toBe(home);
+  },
+);
 
 it('gives each day its dots, and marks a lost test by its score and its repair', async () => {
   const student = new Student({}, readBuiltInCatalog());
@@ -182,7 +186,7 @@ it('says nothing about a time that is enough', async () => {
 it.each([
   [80, 24],
   [160, 45],
-])('starts the next step of any skill from the list at %dx%d', async (columns, rows) => {
+])('starts the next step of any skill from the list at %dx%d', { tags: ['nightly'] }, async (columns, rows) => {
   const student = new Student();
   student.progress.setGoal({ experience: 'exam-soon' });
   student.attempt('ca-rbac-subresources');
@@ -287,7 +291,7 @@ it.each<[string, Partial<Readiness>, string[]]>([
   expect(lines.map((line) => stripStyles(line).trimEnd())).toEqual(expected);
 });
 
-it('lists an open loss below its skill, and starts its next step on Enter', async () => {
+it('lists an open loss below its skill, and starts its next step on Enter', { tags: ['nightly'] }, async () => {
   const student = new Student();
   student.progress.setGoal({ experience: 'some' });
   student.takeExam('placement');
@@ -318,7 +322,7 @@ it('has a short name for every skill that fits in a result', () => {
     expect(skills.filter(({ id }) => widthOf(translations.format(`skillNames.${id}`)) > 24)).toEqual([]);
 });
 
-it("opens each kind of item in today's list", async () => {
+it("opens each kind of item in today's list", { tags: ['nightly'] }, async () => {
   const student = new Student();
   student.progress.setGoal({ minutes: 90 });
   for (const skill of ['helm', 'volumes', 'jobs', 'ingress', 'kubelet']) student.test(skill);
@@ -343,7 +347,7 @@ it("opens each kind of item in today's list", async () => {
   }
 });
 
-it('refuses an invalid date or time, and saves nothing when the form is canceled', async () => {
+it('refuses an invalid date or time, and saves nothing when the form is canceled', { tags: ['nightly'] }, async () => {
   const student = new Student();
   const { frame, type } = await openHome(student, 80, 24);
   const messageAfter = async (input: string): Promise<string | undefined> => {
@@ -391,6 +395,7 @@ it.each([
   [160, 45, 'ko'],
 ])(
   'leads to the next item, and after the last one to the list of tomorrow, at %dx%d in %s',
+  { tags: ['nightly'] },
   async (columns, rows, language) => {
     const student = createBusyStudent();
     const { app, frame, type } = await openHome(student, columns, rows, language);
@@ -475,7 +480,7 @@ it('starts the placement test after one question, and warns if that discards a l
   expect(start).toHaveBeenCalledOnce();
 });
 
-it('shows pages, drills and families in Korean, and finds them by those titles', async () => {
+it('shows pages, drills and families in Korean, and finds them by those titles', { tags: ['nightly'] }, async () => {
   const student = new Student();
   student.takeExam('mock-a');
   const { frame, type } = await openHome(student, 80, 24, 'ko');

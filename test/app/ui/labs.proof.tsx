@@ -61,7 +61,7 @@ describe.each([
   });
 });
 
-it('filters by difficulty and state with keys, the menu, the mouse, or words', async () => {
+it('filters by difficulty and state with keys, the menu, the mouse, or words', { tags: ['nightly'] }, async () => {
   const { frame, type } = await openLabList(80, 24);
   const titlesAfter = async (...input: string[]): Promise<string[]> => {
     await type(...input);

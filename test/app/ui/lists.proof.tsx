@@ -21,7 +21,7 @@ it.each(sizes)('expands, collapses and searches the drills at %dx%d', async (col
   expect(frame()).toContain('Press / to search');
 });
 
-it('starts a custom exam with the selected topic and length, which can be paused', async () => {
+it('starts a custom exam with the selected topic and length, which can be paused', { tags: ['nightly'] }, async () => {
   const student = new Student();
   const start = vi.spyOn(student.session.exam, 'start').mockImplementation(() => {
     throw new Error('Not started.');

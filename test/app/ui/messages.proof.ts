@@ -147,7 +147,7 @@ it('finds English text and missing messages', () => {
   ]);
 });
 
-it('has no English text and no missing message in any screen', () => {
+it('has no English text and no missing message in any screen', { tags: ['nightly'] }, () => {
   const problems = readdirSync(directory, { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))
     .filter((path) => /\.tsx?$/.test(path) && !notScreens.test(path))
@@ -187,7 +187,9 @@ it('has a Korean summary for every page, and a Korean tip for every drill', () =
 const sentenceSources =
   /^(review\/slips|session\/review\/report|session\/exams\/(start|plan|generated)|labs\/exams\/fill)\.ts$/;
 
-it('translates the slips, notices and exam notes of the core, and knows only sentences that the core has', () => {
+it('translates the slips, notices and exam notes of the core, and knows only sentences that the core has', {
+  tags: ['nightly'],
+}, () => {
   const korean = loadTranslations('ko');
   const core = join(root, 'src/practice');
   const sentences = readdirSync(core, { recursive: true, encoding: 'utf8' })

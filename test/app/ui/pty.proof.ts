@@ -14,7 +14,7 @@ const homeScreen = /Where do you want to begin\?| Today ─/;
 const hasVim = String(spawnSync('vim', ['--version']).stdout).includes('+eval');
 
 describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', () => {
-  it('runs a watch in one tab while cka-lab commands and kubectl run in another', async () => {
+  it('runs a watch in one tab while cka-lab commands and kubectl run in another', { tags: ['nightly'] }, async () => {
     const { child, see, screen } = start(100, 30);
     await see(homeScreen);
     await expect.poll(() => screen.modes.mouseTrackingMode).toBe('drag');
@@ -61,7 +61,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     await see('candidate@base:~$ ssh node01\ncandidate@node01:~$');
   });
 
-  it('reclaims the terminal after being suspended', async () => {
+  it('reclaims the terminal after being suspended', { tags: ['nightly'] }, async () => {
     const { child, see, isAlternate } = start();
     await see(homeScreen);
     child.kill('SIGTSTP');
@@ -109,7 +109,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     },
   );
 
-  it.skipIf(!hasVim)('vim keeps the task beside the file in a wide window', async () => {
+  it.skipIf(!hasVim)('vim keeps the task beside the file in a wide window', { tags: ['nightly'] }, async () => {
     const { child, see } = start(160, 45);
     await see(homeScreen);
     child.write('2');
@@ -126,7 +126,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     await see('cat x\none\n');
   });
 
-  it.skipIf(!hasVim)('vim scrolls the task to the newest step of the solution', async () => {
+  it.skipIf(!hasVim)('vim scrolls the task to the newest step of the solution', { tags: ['nightly'] }, async () => {
     const { child, see } = start(120, 24);
     await see(homeScreen);
     child.write('2');
@@ -143,7 +143,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     await see('base:~$');
   });
 
-  it.skipIf(!hasVim)('F1 shows the task in vim, and :wq closes both', async () => {
+  it.skipIf(!hasVim)('F1 shows the task in vim, and :wq closes both', { tags: ['nightly'] }, async () => {
     const { child, see } = start(80, 24);
     await see(homeScreen);
     child.write('2');
@@ -162,7 +162,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     await see('cat x\none\n');
   });
 
-  it.skipIf(!hasVim)('F8 shows the pages in vim, and Enter inserts an example', async () => {
+  it.skipIf(!hasVim)('F8 shows the pages in vim, and Enter inserts an example', { tags: ['nightly'] }, async () => {
     const { child, see } = start(80, 24);
     await see(homeScreen);
     child.write('2');
@@ -182,7 +182,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in a pseudo-terminal', ()
     await see('x\napiVersion: v1\nkind: PersistentVolume\n');
   });
 
-  it('restores the terminal on SIGTERM', async () => {
+  it('restores the terminal on SIGTERM', { tags: ['nightly'] }, async () => {
     const { child, see, isAlternate, exit } = start();
     await see(homeScreen);
     process.kill(child.pid, 'SIGTERM');
@@ -199,7 +199,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in the background', () =>
       .filter((line) => line.endsWith(` background ${pid}`))
       .map((line) => Number.parseInt(line, 10));
 
-  it('prepares the selected lab, and grades its review', async () => {
+  it('prepares the selected lab, and grades its review', { tags: ['nightly'] }, async () => {
     const { child, see, until, home } = start();
     const cache = join(home, 'lab', 'prepared');
     const listEntries = () => (existsSync(cache) ? readdirSync(cache).filter((name) => !name.endsWith('.draft')) : []);
@@ -223,7 +223,7 @@ describe.skipIf(!pty || process.platform === 'win32')('in the background', () =>
     await see(/ Your commands ─+ *\n.*create configmap extra/s);
   });
 
-  it.each(['q', 'SIGKILL'])('leaves no process after %s', async (how) => {
+  it.each(['q', 'SIGKILL'])('leaves no process after %s', { tags: ['nightly'] }, async (how) => {
     const { child, see, until, exit } = start();
     await see('Where do you want to begin?');
     child.write('5');
@@ -268,7 +268,7 @@ describe.skipIf(!pty || process.platform === 'win32')('during a long action', ()
     expect(run(home, 'cka-lab', 'task')).toContain('Step 1 of 2');
   }
 
-  it('Ctrl-C cancels it and discards the keys before it', async () => {
+  it('Ctrl-C cancels it and discards the keys before it', { tags: ['nightly'] }, async () => {
     const { child, see, seen, home } = await startEndlessStep();
     child.write('lost\x03');
     await see('Canceled.');
@@ -278,7 +278,7 @@ describe.skipIf(!pty || process.platform === 'win32')('during a long action', ()
     expect(seen()).not.toContain('lost');
   });
 
-  it('F10 cancels it and quits', async () => {
+  it('F10 cancels it and quits', { tags: ['nightly'] }, async () => {
     const { child, exit, isAlternate, until, home } = await startEndlessStep();
     child.write(f10);
     expect(await exit()).toBe(0);
@@ -286,7 +286,7 @@ describe.skipIf(!pty || process.platform === 'win32')('during a long action', ()
     expectNoChange(home);
   });
 
-  it.each(['SIGTERM', 'SIGHUP'])('%s ends the app and restores the screen', async (signal) => {
+  it.each(['SIGTERM', 'SIGHUP'])('%s ends the app and restores the screen', { tags: ['nightly'] }, async (signal) => {
     const { child, exit, isAlternate, until, home } = await startEndlessStep();
     process.kill(child.pid, signal);
     await exit();
@@ -294,7 +294,7 @@ describe.skipIf(!pty || process.platform === 'win32')('during a long action', ()
     expectNoChange(home);
   });
 
-  it('killing a start during its setup keeps the sandbox and later work in it', async () => {
+  it('killing a start during its setup keeps the sandbox and later work in it', { tags: ['nightly'] }, async () => {
     const home = mkdtempSync(join(tmpdir(), 'pty-'));
     run(home, 'kubectl', 'create', 'configmap', 'before');
     const scenario = writeScenario({ 'setup.sh': endless }, { intro: { text: 'step.md', background: 'setup.sh' } });
@@ -312,7 +312,7 @@ describe.skipIf(!pty || process.platform === 'win32')('during a long action', ()
     expect(listConfigMaps()).toBe('configmap/before\nconfigmap/later\n');
   });
 
-  it('Ctrl-C cancels the start of a scenario', async () => {
+  it('Ctrl-C cancels the start of a scenario', { tags: ['nightly'] }, async () => {
     const scenario = writeScenario({ 'setup.sh': endless }, { intro: { text: 'step.md', background: 'setup.sh' } });
     const { child, see, home } = start(100, 30, undefined, ['play', scenario]);
     await see('Preparing');

@@ -159,7 +159,9 @@ it('styles the code in the reason for a check, but not backticks in what it foun
   ]);
 });
 
-it('selects the task that lost most: its repair, its solution, its dispute, and as a lab', async () => {
+it('selects the task that lost most: its repair, its solution, its dispute, and as a lab', {
+  tags: ['nightly'],
+}, async () => {
   const { frame, type, student, lost } = await openReport(80, 24);
   const start = vi.spyOn(student.session.reviews.repairs, 'open').mockImplementation(refuse);
   const lab = student.store.labs().find(({ id }) => id === lost?.lab) as Lab;

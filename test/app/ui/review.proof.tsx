@@ -191,7 +191,7 @@ it('has a Korean footer and menu', async () => {
   expect(frame()).toMatchSnapshot('menu');
 });
 
-it('opens from a task of an exam report, and returns to the report', async () => {
+it('opens from a task of an exam report, and returns to the report', { tags: ['nightly'] }, async () => {
   const { app, frame, type } = openApp(80, 24);
   app.navigate('exams');
   await type('\r', 'y', keys.menu, 'x', 'y');

@@ -19,7 +19,7 @@ async function openPlayed(directory: string) {
   return { ...opened, menu: (...letters: string[]) => opened.type(...letters.map((letter) => keys.menu + letter)) };
 }
 
-it('leads from the course through the steps and back', async () => {
+it('leads from the course through the steps and back', { tags: ['nightly'] }, async () => {
   const { frame, type, menu } = await openPlayed(dirname(bakery));
   expect(frame()).toMatchSnapshot('course');
   await type('\r');

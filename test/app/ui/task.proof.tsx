@@ -68,7 +68,7 @@ async function openTest(columns = 80, rows = 24) {
   return window;
 }
 
-it('a test has no help, asks once before it is submitted, and continues as a lab', async () => {
+it('a test has no help, asks once before it is submitted, and continues as a lab', { tags: ['nightly'] }, async () => {
   const { type, frame, app } = await openTest();
   const before = frame();
   expect(before).toMatchSnapshot('task');

@@ -115,7 +115,9 @@ async function openLab(lab = itemized, isTest = false) {
   };
 }
 
-it('ticks typed work, holds back what was true from the start, and offers the result', async () => {
+it('ticks typed work, holds back what was true from the start, and offers the result', {
+  tags: ['nightly'],
+}, async () => {
   const { type, marks, shown, frame, saved, status } = await openLab();
   expect(marks()).toBe('··· ');
 
@@ -144,7 +146,7 @@ it('offers Enter only when no command would get it', async () => {
   await waitUntil(() => footer()?.includes('Enter  Result') === true);
 });
 
-it('grades nothing for a read, and once more a minute after a change', async () => {
+it('grades nothing for a read, and once more a minute after a change', { tags: ['nightly'] }, async () => {
   const { run, wait, jobs } = await openLab();
   jobs.goals = [];
   await run('kubectl get cm -A', 'kubectl delete cm missing', 'cd /tmp');
@@ -156,7 +158,7 @@ it('grades nothing for a read, and once more a minute after a change', async () 
   expect(jobs.goals).toEqual(['score', 'score']);
 });
 
-it('grades the end of a long command, and a file in the working directory', async () => {
+it('grades the end of a long command, and a file in the working directory', { tags: ['nightly'] }, async () => {
   const { run, wait, marks, session } = await openLab();
   await run(`touch notes; sleep 1.5; ${create()}`);
   expect(marks()).toBe('✓·· ');
@@ -166,7 +168,9 @@ it('grades the end of a long command, and a file in the working directory', asyn
   expect(marks()).toBe('✓✓✓ ');
 });
 
-it('queues only the newest state, and records the solve once, with the time of its command', async () => {
+it('queues only the newest state, and records the solve once, with the time of its command', {
+  tags: ['nightly'],
+}, async () => {
   const { run, wait, jobs, saved, type, frame } = await openLab();
   await run(create());
   await wait(120);
@@ -190,7 +194,7 @@ it.each<[string, (window: LabWindow) => unknown]>([
   ['another lab', ({ session }) => session.start('wl-offers-2')],
   ['a change in another window', ({ fixture }) => fixture.type(resize('small'))],
   ['quitting', ({ app }) => app.close()],
-])('records nothing from a job that is outdated by %s', async (_, interfere) => {
+])('records nothing from a job that is outdated by %s', { tags: ['nightly'] }, async (_, interfere) => {
   const window = await openLab();
   await window.run(create());
   window.jobs.isHeld = true;
@@ -202,7 +206,7 @@ it.each<[string, (window: LabWindow) => unknown]>([
   expect(window.saved()).toEqual([]);
 });
 
-it('reports a broken constraint, and keeps a solve that no longer passes', async () => {
+it('reports a broken constraint, and keeps a solve that no longer passes', { tags: ['nightly'] }, async () => {
   const { run, marks, status, saved } = await openLab();
   const setPrice = (price: number): string => `kubectl patch cm prices -n shop -p '{"data":{"apple":"${price}"}}'`;
   await run(setPrice(4), create());
@@ -231,7 +235,7 @@ const withReadyPod = {
   ] as readonly object[] as Lab['checks'],
 };
 
-it('says that the cluster needs time, until the requirements hold', async () => {
+it('says that the cluster needs time, until the requirements hold', { tags: ['nightly'] }, async () => {
   const { run, wait, status, jobs } = await openLab(withReadyPod);
   await run(runSlowPod(90), create(), answer);
   await waitUntil(() => jobs.goals.includes('recovery'));
@@ -243,7 +247,7 @@ it('says that the cluster needs time, until the requirements hold', async () => 
   expect(status()).toBe('✓ Solved');
 });
 
-it('does not wait for anything that the task does not require', async () => {
+it('does not wait for anything that the task does not require', { tags: ['nightly'] }, async () => {
   const { run, status, jobs } = await openLab();
   await run(runSlowPod(90), create(), answer);
   await waitUntil(() => jobs.goals.includes('recovery'));
@@ -251,7 +255,9 @@ it('does not wait for anything that the task does not require', async () => {
   expect(status()).toBe('✓ Solved');
 });
 
-it('ticks a repair that takes effect late at the next command, and stays idle until then', async () => {
+it('ticks a repair that takes effect late at the next command, and stays idle until then', {
+  tags: ['nightly'],
+}, async () => {
   const { run, wait, marks, jobs, saved } = await openLab(withReadyPod);
   await run(runSlowPod(240), create(), answer);
   await wait(61);
@@ -268,7 +274,7 @@ it.each<[string, (window: LabWindow) => unknown]>([
   ['another lab', ({ session }) => session.start('wl-offers-2')],
   ['a reset', ({ session }) => session.reset()],
   ['the sandbox', ({ session }) => session.stop()],
-])('records the grade of changed work that is left for %s', async (_, leave) => {
+])('records the grade of changed work that is left for %s', { tags: ['nightly'] }, async (_, leave) => {
   const window = await openLab();
   const { fixture, run, session } = window;
   fixture.store.gradesLeftWork = true;
@@ -284,7 +290,7 @@ it.each<[string, (window: LabWindow) => unknown]>([
   expect(fixture.store.readProgress().attempts).toMatchObject([{ lab: itemized.id, points: 80, ticked: true }]);
 });
 
-it('keeps what is still true of a check, and closes it when its item changes', async () => {
+it('keeps what is still true of a check, and closes it when its item changes', { tags: ['nightly'] }, async () => {
   const { run, type, marks, panel, frame } = await openLab();
   await run(create('small'));
   await type(keys.f2);
@@ -298,7 +304,7 @@ it('keeps what is still true of a check, and closes it when its item changes', a
   expect([panel(), marks()]).toEqual([undefined, '·✓✓ ']);
 });
 
-it('keeps a hint until its item passes, and the solution after that', async () => {
+it('keeps a hint until its item passes, and the solution after that', { tags: ['nightly'] }, async () => {
   const { run, type, panel } = await openLab();
   await type(keys.f3);
   await run(answer, create('small'));
@@ -322,7 +328,7 @@ it('scrolls a long task to a new tick', async () => {
   expect(marks()).toBe('✓· ');
 });
 
-it('keeps the item of a hint in view when a tick arrives late', async () => {
+it('keeps the item of a hint in view when a tick arrives late', { tags: ['nightly'] }, async () => {
   const { run, type, frame, marks, panel, jobs } = await openLab(long);
   jobs.isHeld = true;
   await run(`${create('small')}; ${answer}`);
@@ -334,7 +340,7 @@ it('keeps the item of a hint in view when a tick arrives late', async () => {
   expect([panel(), marks()]).toEqual(['Hint', '·']);
 });
 
-it('drops the ticks if the jobs fail, and still checks on request', async () => {
+it('drops the ticks if the jobs fail, and still checks on request', { tags: ['nightly'] }, async () => {
   const { run, type, marks, jobs, saved } = await openLab();
   await run(create());
   jobs.isBroken = true;
@@ -345,7 +351,7 @@ it('drops the ticks if the jobs fail, and still checks on request', async () => 
   expect(saved().map(([points]) => points)).toEqual([100]);
 });
 
-it('ticks a test only once it continues as a lab', async () => {
+it('ticks a test only once it continues as a lab', { tags: ['nightly'] }, async () => {
   const { run, type, marks, jobs, saved } = await openLab(itemized, true);
   await run(create());
   expect([marks(), jobs.goals]).toEqual(['', []]);
@@ -363,7 +369,7 @@ describe('a check', () => {
     return { ...window, listReused: () => check.mock.calls.map(([known]) => known !== undefined) };
   }
 
-  it('takes the grade of a solve, however old it is', async () => {
+  it('takes the grade of a solve, however old it is', { tags: ['nightly'] }, async () => {
     const { run, wait, type, frame, status, listReused } = await openCountingLab();
     await run(create(), answer);
     await waitUntil(() => status() === '✓ Solved');
@@ -374,7 +380,7 @@ describe('a check', () => {
     expect(listReused()).toEqual([true]);
   });
 
-  it('takes a failing grade only while it is recent', async () => {
+  it('takes a failing grade only while it is recent', { tags: ['nightly'] }, async () => {
     const { run, fixture, type, frame, jobs, listReused } = await openCountingLab();
     await run(create('small'));
     jobs.goals = [];
@@ -388,7 +394,7 @@ describe('a check', () => {
     expect([jobs.goals, listReused()]).toEqual([['score'], [true, true]]);
   });
 
-  it('waits for the running job, however long it takes', async () => {
+  it('waits for the running job, however long it takes', { tags: ['nightly'] }, async () => {
     const { run, fixture, type, jobs, frame, listReused } = await openCountingLab();
     jobs.isHeld = true;
     await run(create('small'));
@@ -402,7 +408,9 @@ describe('a check', () => {
     expect(listReused()).toEqual([true]);
   });
 
-  it('grades by itself if the job fails, or if a command that has made a change is still running', async () => {
+  it('grades by itself if the job fails, or if a command that has made a change is still running', {
+    tags: ['nightly'],
+  }, async () => {
     const { run, fixture, type, jobs, listReused } = await openCountingLab();
     jobs.isBroken = true;
     await run(create('small'));
@@ -419,7 +427,7 @@ describe('a check', () => {
 });
 
 describe('prepared help', () => {
-  it('is prepared once after a pause, and saved only when the user asks', async () => {
+  it('is prepared once after a pause, and saved only when the user asks', { tags: ['nightly'] }, async () => {
     const lab = await openLab();
     const help = runHelpJobs(lab);
     const readSaved = () => lab.fixture.store.attempts?.readDiagnosis(1)?.diagnosis?.kind;
@@ -437,7 +445,7 @@ describe('prepared help', () => {
     expect(lab.frame()).toContain('small');
   });
 
-  it('lets the user type while a hint is computed', async () => {
+  it('lets the user type while a hint is computed', { tags: ['nightly'] }, async () => {
     const lab = await openLab();
     const help = runHelpJobs(lab);
     await lab.run(create('small'));
@@ -452,7 +460,7 @@ describe('prepared help', () => {
     expect([lab.panel(), lab.frame().includes('Looking for')]).toEqual(['Hint', false]);
   });
 
-  it('counts no hint if the user changes the work while it is computed', async () => {
+  it('counts no hint if the user changes the work while it is computed', { tags: ['nightly'] }, async () => {
     const lab = await openLab();
     const help = runHelpJobs(lab);
     await lab.run(create('small'));

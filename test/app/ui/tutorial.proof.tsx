@@ -48,7 +48,7 @@ it('warns only when the result differs, and keeps the title and the command on t
   expect(frame()).toContain(' You are logged in to node02. Run exit first.\n');
 });
 
-it('offers a hint and the solution, and restores or skips the step', async () => {
+it('offers a hint and the solution, and restores or skips the step', { tags: ['nightly'] }, async () => {
   const { frame, type, deps } = await openFirstStep();
   await type(keys.f3);
   expect(frame()).toContain('\n Hint ─');

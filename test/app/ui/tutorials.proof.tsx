@@ -46,7 +46,9 @@ it('records that the answer was shown only for the challenge', async () => {
   expect([pods?.challengeShownAt, deployments?.challengeShownAt]).toEqual([0, undefined]);
 });
 
-it('opens the challenge without help after "I know this", and returns to the first step', async () => {
+it('opens the challenge without help after "I know this", and returns to the first step', {
+  tags: ['nightly'],
+}, async () => {
   const { frame, type, app } = await openTutorialList(80, 24);
   openTutorial(app, 'rbac');
   await type('');
@@ -100,7 +102,7 @@ it('shows an earlier step as complete with F5, and returns to the current one wi
 it.each([
   [80, 24],
   [120, 30],
-])('takes a prediction, and shows what the components did at %dx%d', async (columns, rows) => {
+])('takes a prediction, and shows what the components did at %dx%d', { tags: ['nightly'] }, async (columns, rows) => {
   const { frame, type, run, app } = await openTutorialList(columns, rows);
   openTutorial(app, 'first');
   await type('');
@@ -126,7 +128,7 @@ it('widens a box for its text, and lists the actions if the boxes would cut them
   expect(readPicture()).toBe(` 1 you   create ConfigMap ${'a'.repeat(70)}`);
 });
 
-it('skips a prediction when the user runs a command', async () => {
+it('skips a prediction when the user runs a command', { tags: ['nightly'] }, async () => {
   const { frame, type, app } = await openTutorialList(80, 24);
   openTutorial(app, 'first');
   await type('', `${keys.menu}k`, '\r', `${keys.menu}k`, '\r', 'cat notes\r');

@@ -1,4 +1,5 @@
 // Plays two days in the built app, with keys only.
+// @module-tag nightly
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

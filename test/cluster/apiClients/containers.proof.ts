@@ -64,7 +64,7 @@ it('CoreDNS verifies the certificate for the address of the Service, but only on
   expect(await run(`cp /root/apiserver.crt .; sleep 30; ${readyOf('coredns')}`)).toBe('2/2\n');
 });
 
-it('Pods connect to the address that the API server advertises', async () => {
+it('Pods connect to the address that the API server advertises', { tags: ['nightly'] }, async () => {
   const { run } = await createSession();
   await run(`sed -i s/advertise-address=172.30.1.2/advertise-address=172.30.1.99/ ${apiServerManifest}; sleep 90`);
   expect(await run(`${recreateDns}; ${readyOf('coredns')}; ${lastLineOf('deploy/coredns')}`)).toMatchInlineSnapshot(`
@@ -129,7 +129,7 @@ it('the logs of a node can be listed after metrics-server was evicted from it', 
   expect(await node('ls /var/log/pods | grep -c metrics-server')).toBe('1\n');
 });
 
-it('etcd logs its lost peers and elections until it has a quorum again', async () => {
+it('etcd logs its lost peers and elections until it has a quorum again', { tags: ['nightly'] }, async () => {
   const { run, open } = await createSession('ha');
   const peers = [await open('controlplane2'), await open('controlplane3')];
   const recent = `sleep 30; crictl logs --since 10s $(crictl ps --name etcd -q) 2>&1 | jq -r '.error // .msg' | sed -E 's/^[0-9a-f]{8,}|[0-9]+$/N/g' | sort -u`;

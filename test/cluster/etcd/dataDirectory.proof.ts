@@ -33,7 +33,9 @@ const asBefore = [
   ['kubectl get pods -n atlas', /globe-\S+ +1\/1 +Running +0/],
 ] as const;
 
-it('starts an empty cluster in an empty directory, and restores all data on switching back', async () => {
+it('starts an empty cluster in an empty directory, and restores all data on switching back', {
+  tags: ['nightly'],
+}, async () => {
   const user = await atControlPlane();
   await expectScreens(
     user,

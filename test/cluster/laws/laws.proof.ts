@@ -71,21 +71,21 @@ for (const profile of profiles)
       baseline = runScenario(profile, atOnce);
     });
 
-    it('the same seed produces the same state', () => {
+    it('the same seed produces the same state', { tags: ['nightly'] }, () => {
       expect(runScenario(profile, atOnce)).toEqual(baseline);
     });
 
-    it('a different seed produces different names and the same outcome', () => {
+    it('a different seed produces different names and the same outcome', { tags: ['nightly'] }, () => {
       const other = runScenario(profile, atOnce, 'another');
       expect(Object.keys(other.etcd.keys)).not.toEqual(Object.keys(baseline.etcd.keys));
       expect(outcome(other)).toEqual(outcome(baseline));
     });
 
-    it('advancing second by second produces the same state', () => {
+    it('advancing second by second produces the same state', { tags: ['nightly'] }, () => {
       expect(runScenario(profile, bySeconds)).toEqual(baseline);
     });
 
-    it('saving and loading between any two queue entries produces the same state', () => {
+    it('saving and loading between any two queue entries produces the same state', { tags: ['nightly'] }, () => {
       expect(runScenario(profile, saving)).toEqual(JSON.parse(JSON.stringify(baseline)));
     });
 

@@ -4,7 +4,7 @@ import { openRootShell } from '../../node/commands/kubeadm/rootShell.ts';
 import { initialClusterState } from '../../practice/labs/learner.ts';
 import { TerminalDriver } from '../../terminalUser.ts';
 
-it('serves while any API server is up, and fails once it is stopped', async () => {
+it('serves while any API server is up, and fails once it is stopped', { tags: ['nightly'] }, async () => {
   const user = new TerminalDriver(initialClusterState('ha'));
   const screen = await user.session([
     'ssh node01',

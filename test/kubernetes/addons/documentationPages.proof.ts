@@ -97,7 +97,7 @@ test('images have what their pages use', async () => {
   `);
 });
 
-test('MySQL replicas serve the data of the primary and reject writes', async () => {
+test('MySQL replicas serve the data of the primary and reject writes', { tags: ['nightly'] }, async () => {
   const run = await prepare(
     `for name in configmap services statefulset; do kubectl apply -f ${examples}/application/mysql/mysql-$name.yaml; done; sleep 100`,
   );

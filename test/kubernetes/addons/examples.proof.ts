@@ -53,7 +53,7 @@ const rejected: Readonly<Record<string, string>> = {
   'validatingadmissionpolicy/replicalimit-param-prod': 'no matches for kind "ReplicaLimit"',
 };
 
-test('the API server accepts every example, unless its page says otherwise', async () => {
+test('the API server accepts every example, unless its page says otherwise', { tags: ['nightly'] }, async () => {
   const driver = new TerminalDriver(settledClusterState('standard', '2026-11-21T01:00:00Z'));
   const files = (paths: readonly string[]): string =>
     paths.map((path) => `-f https://k8s.io/examples/${path}${path.endsWith('.json') ? '' : '.yaml'}`).join(' ');

@@ -49,7 +49,9 @@ describe('the API server started with', () => {
     expect(it.said('GET', path)).toBe('200');
   });
 
-  test('--feature-gates keeps the fields of enabled gates; fields of disabled gates are silently dropped', () => {
+  test('--feature-gates keeps the fields of enabled gates; fields of disabled gates are silently dropped', {
+    tags: ['nightly'],
+  }, () => {
     const container = { name: 'c', image: 'nginx', lifecycle: { stopSignal: 'SIGUSR1' } };
     const template = { metadata: { labels: { a: 'b' } }, spec: { os: { name: 'linux' }, containers: [container] } };
     const spec = {
@@ -196,7 +198,9 @@ resources:
     expect(it.said('GET', path)).toBe(error);
   });
 
-  test('--encryption-provider-config that makes everything unreadable recovers when the flag is removed', () => {
+  test('--encryption-provider-config that makes everything unreadable recovers when the flag is removed', {
+    tags: ['nightly'],
+  }, () => {
     const key = `{name: key1, secret: ${Buffer.alloc(32, 7).toString('base64')}}`;
     const config = `apiVersion: apiserver.config.k8s.io/v1
 kind: EncryptionConfiguration

@@ -72,7 +72,7 @@ const busy = 'while true; do :; done';
 describe('with metrics', () => {
   beforeEach(() => startCluster('standard'));
 
-  test('scales up busy Pods, and scales down five minutes after they become idle', () => {
+  test('scales up busy Pods, and scales down five minutes after they become idle', { tags: ['nightly'] }, () => {
     deploy(busy);
     pass(120);
     autoscale();

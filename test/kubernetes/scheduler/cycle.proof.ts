@@ -182,7 +182,7 @@ describe('a pod that fits', () => {
   });
 });
 
-test('clears nominatedNodeName once a preempting Pod is bound', () => {
+test('clears nominatedNodeName once a preempting Pod is bound', { tags: ['nightly'] }, () => {
   const { type, apply } = createKubectlTerminal();
   const pod = (name: string, priority: string) =>
     `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {${priority}nodeSelector: {kubernetes.io/hostname: node01}, containers: [{name: c, image: nginx, resources: {requests: {cpu: 1500m}}}]}}`;

@@ -53,7 +53,7 @@ describe.each([
 });
 
 for (const release of selectableReleases)
-  it(`no new cluster of v${release.name} has a notice`, () => {
+  it(`no new cluster of v${release.name} has a notice`, { tags: ['nightly'] }, () => {
     expect(profileNames.flatMap((profile) => listNotices(initialClusterState(profile, release)))).toEqual([]);
   });
 

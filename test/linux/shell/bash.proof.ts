@@ -55,7 +55,7 @@ it('reports an expansion that exceeds its memory', async () => {
   });
 });
 
-it('keeps the interactive prompt after a line that would crash a real shell', async () => {
+it('keeps the interactive prompt after a line that would crash a real shell', { tags: ['nightly'] }, async () => {
   const terminal = new Terminal({}, {}, true);
   const outputs: string[] = [];
   for (const line of ['f() { f; }; f', 'echo $?', 'x=a; while :; do x=$x$x; done', 'echo $? ${#x}']) {

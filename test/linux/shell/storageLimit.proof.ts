@@ -22,7 +22,7 @@ it('shares the limit between the hosts of a cluster', async () => {
   await expectScreen(user, 'kubectl apply -f - < a', 'error: STDIN exceeds the cka-lab limit of 16 MiB per manifest\n');
 });
 
-it('stops an endless pipeline at the limit, and stores a large stream whole', async () => {
+it('stops an endless pipeline at the limit, and stores a large stream whole', { tags: ['nightly'] }, async () => {
   const user = new TerminalDriver(initialClusterState('standard'));
   await user.type('ssh node01');
   await expectScreen(user, 'yes ab | head -c 3M > big; wc -lc < big', '1048576 3145728\n');

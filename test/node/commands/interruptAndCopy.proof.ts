@@ -40,7 +40,7 @@ it('leaves an interrupted rollback pending, because Helm has no signal handler f
   );
 });
 
-it('copies a binary file that is larger than an API request to a Pod and back', async () => {
+it('copies a binary file that is larger than an API request to a Pod and back', { tags: ['nightly'] }, async () => {
   await output('k run box --image=busybox -- sleep 9999; sleep 20; head -c 1200000 /dev/urandom > big');
   expect(await output('k cp big box:big && k cp box:big back && cmp big back && k exec box -- wc -c big')).toBe(
     '1200000 big\n',

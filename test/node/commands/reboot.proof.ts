@@ -160,7 +160,9 @@ it('reboots hosts saved by older versions', () => {
   ).toBe(cluster.state.hosts[1]?.facts.bootID);
 });
 
-it('gives the same result when advanced second by second, saved in between, or in one step', () => {
+it('gives the same result when advanced second by second, saved in between, or in one step', {
+  tags: ['nightly'],
+}, () => {
   const after = (advance: (cluster: Cluster) => Cluster): unknown => {
     const cluster = new Cluster(initialClusterState('standard'));
     cluster.reboot('node01');

@@ -13,7 +13,7 @@ beforeAll(async () => {
   run = (line) => type(`${line} 2>&1 | cat`);
 });
 
-it('answers every common spelling', async () => {
+it('answers every common spelling', { tags: ['nightly'] }, async () => {
   const wrong: Record<string, string> = {};
   for (const { line, expected } of spellings) {
     const output = await run(line);

@@ -78,7 +78,7 @@ test('the load generator from the documentation keeps its server busy', () => {
   expect(Number(cores)).toBeGreaterThan(500);
 });
 
-test('haproxy and nginx balance requests round-robin and skip unresponsive servers', () => {
+test('haproxy and nginx balance requests round-robin and skip unresponsive servers', { tags: ['nightly'] }, () => {
   const echo = (name: string): string =>
     `{apiVersion: v1, kind: Pod, metadata: {name: ${name}, labels: {app: ${name}}}, spec: {containers: [{name: a, image: hashicorp/http-echo, args: ["-text=${name}", "-listen=:80"]}]}}
 ---

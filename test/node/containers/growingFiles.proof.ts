@@ -56,7 +56,7 @@ it('prints a file that is rewritten with the same length, and joins the parts of
   expect(lines).toEqual(['s100', 'ab', 's101', 'ab']);
 });
 
-it('saves no earlier versions of a file that a background loop writes', () => {
+it('saves no earlier versions of a file that a background loop writes', { tags: ['nightly'] }, () => {
   const { readLog, readReplayState } = startPod(`touch /logs/a; (${count}) & ${follow}`);
   readLog(120);
   expect(JSON.stringify(readReplayState()).match(/line 5\\n/g)).toHaveLength(1);
@@ -75,7 +75,7 @@ it.each([
   ['toggles it', 'while true; do touch /tmp/ready; sleep 60; rm /tmp/ready; sleep 60; done', 'true false true'],
   ['follows its only write', 'touch /tmp/ready; while true; do date; sleep 10; done', 'true true true'],
   ['never writes it', 'while true; do date; sleep 10; done', 'false false false'],
-])('a probe reads a file beside an endless loop that %s', (_, script, readiness) => {
+])('a probe reads a file beside an endless loop that %s', { tags: ['nightly'] }, (_, script, readiness) => {
   const readinessProbe = { exec: { command: ['cat', '/tmp/ready'] }, periodSeconds: 5 };
   const spec = { containers: [{ name: 'c', image: 'busybox', command: ['sh', '-c', script], readinessProbe }] };
   const cluster = new Cluster(settledClusterState('standard', '2026-11-21T01:00:00Z'));

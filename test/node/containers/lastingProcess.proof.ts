@@ -43,7 +43,7 @@ it.each([
 it.each([
   ['an endless loop', 'while true'],
   ['a long one', 'for i in $(seq 3000)'],
-])('keeps only the first write of %s', (_, head) => {
+])('keeps only the first write of %s', { tags: ['nightly'] }, (_, head) => {
   expect(exec('box', `rm -f /tmp/dates; ${head}; do date >> /tmp/dates; sleep 5; done`).stderr).toBe(notice);
   expect(runScript(cluster, 'sleep 20; kubectl exec box -- cat /tmp/dates | wc -l').stdout).toBe('1\n');
 });

@@ -13,18 +13,22 @@ function startLoad(condition = 'true', onSuccess = 'echo ok') {
   return { cluster, run };
 }
 
-it.each(['true', 'sleep 0.01'])('"while %s" runs a few times per second, and scales a Deployment', (condition) => {
-  const { run } = startLoad(condition);
-  const replicas = 'kubectl get deployment web -o jsonpath={.spec.replicas}';
-  run('kubectl autoscale deployment web --max=2; sleep 100');
-  expect(run(replicas)).toBe('2');
-  expect(Number(run('kubectl logs load --since=10s | wc -l')) / 10).toBeCloseTo(4, 0);
+it.each(['true', 'sleep 0.01'])(
+  '"while %s" runs a few times per second, and scales a Deployment',
+  { tags: ['nightly'] },
+  (condition) => {
+    const { run } = startLoad(condition);
+    const replicas = 'kubectl get deployment web -o jsonpath={.spec.replicas}';
+    run('kubectl autoscale deployment web --max=2; sleep 100');
+    expect(run(replicas)).toBe('2');
+    expect(Number(run('kubectl logs load --since=10s | wc -l')) / 10).toBeCloseTo(4, 0);
 
-  run('kubectl delete pod load --now; sleep 420');
-  expect(run(replicas)).toBe('1');
-});
+    run('kubectl delete pod load --now; sleep 420');
+    expect(run(replicas)).toBe('1');
+  },
+);
 
-it('writes the same log however often it is read', () => {
+it('writes the same log however often it is read', { tags: ['nightly'] }, () => {
   const [once, often] = [1, 100].map((reads) => {
     const { cluster, run } = startLoad();
     const start = cluster.now;
@@ -38,7 +42,7 @@ it('writes the same log however often it is read', () => {
   expect(often).toBe(once);
 });
 
-it('simulates only the end of a long pause, unless the loop writes a file', () => {
+it('simulates only the end of a long pause, unless the loop writes a file', { tags: ['nightly'] }, () => {
   const countOldLines = (onSuccess: string): number => {
     const { cluster, run } = startLoad('true', onSuccess);
     run('kubectl logs load');

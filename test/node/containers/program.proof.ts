@@ -239,7 +239,7 @@ describe('images', () => {
   ])('looking up %s returns %s', (reference, key) => expect(lookUpImage(reference)).toHaveProperty(key));
 });
 
-test("a long program's exit is predicted incrementally, doubling the horizon each time", () => {
+test("a long program's exit is predicted incrementally, doubling the horizon each time", { tags: ['nightly'] }, () => {
   const script = 'n=0; while [ $n -lt 3000 ]; do n=$((n+1)); done; sleep 60; exit 3';
   const known = (seen?: number) => {
     const start = {

@@ -1,4 +1,5 @@
 // The cost of loops that retry over the network, in reports of work, which do not depend on the computer's speed.
+// @module-tag nightly
 import { expect, it } from 'vitest';
 import { runCancelable, withCancellation } from '#lib/sim/index.ts';
 import { createKubectlTerminal } from './clusterSession.ts';

@@ -65,7 +65,9 @@ describe('plain', () => {
 });
 
 describe('long-running programs', () => {
-  test('an hours-long loop exits when done, and an infinite loop is never polled for its exit', () => {
+  test('an hours-long loop exits when done, and an infinite loop is never polled for its exit', {
+    tags: ['nightly'],
+  }, () => {
     const { at, client, state } = cluster('standard');
     const loop = (name: string, script: string): void =>
       void client.create(

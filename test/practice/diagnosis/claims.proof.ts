@@ -29,7 +29,7 @@ it('pairs no copy with a missing manifest, but teaches where the kubelet looks',
   expect([diagnosis?.kind, diagnosis?.slip]).toEqual(['unfinished', undefined]);
 });
 
-it('names the field of a wrong selector in Docs, and not the key of a label', () => {
+it('names the field of a wrong selector in Docs, and not the key of a label', { tags: ['nightly'] }, () => {
   const script = `kubectl -n arcade patch deploy hatter -p 'spec: {template: {spec: {containers: [{name: hatter, ports: [{name: web, containerPort: 8800}]}]}}}'
     kubectl -n arcade create svc nodeport hatter-svc --tcp=80:web --node-port=30180`;
   const { diagnosis } = new ScriptedTask(fillFirstValues(getTask('sn-nodeport-named-port').load(0))).diagnoseScript(
@@ -48,21 +48,21 @@ it.each([
     'overview',
   ],
   ['a constraint is broken', 'sn-ingress-repair', 'default-backend.sh', 'ingress', 'troubleshooting'],
-])('names a passage if %s', (_, id, script, page, section) => {
+])('names a passage if %s', { tags: ['nightly'] }, (_, id, script, page, section) => {
   const lab = fillFirstValues(getTask(id).load(0));
   const { diagnosis } = new ScriptedTask(lab).diagnoseScript(lab.wrong[script] ?? '');
 
   expect(diagnosis?.gap?.passage).toMatchObject({ page: { id: page }, section: { id: section } });
 });
 
-it('does not blame a command that was repeated with more flags', () => {
+it('does not blame a command that was repeated with more flags', { tags: ['nightly'] }, () => {
   const script = 'kubectl drain node01\nkubectl drain node01 --ignore-daemonsets --delete-emptydir-data';
   expect(openTask('gen-cluster-2-755453').diagnoseScript(script).text).toMatchInlineSnapshot(
     `"Continue with item 2. node02 is still cordoned."`,
   );
 });
 
-it('names no item for one of several values of a release', () => {
+it('names no item for one of several values of a release', { tags: ['nightly'] }, () => {
   const { text } = openTask('gen-packaging-3-849452').diagnoseScript(
     'helm -n tundra upgrade ratings kiosk --repo http://charts.lab:8080 --version 0.8.0 --reuse-values --set serviceType=NodePort --set limits.memory=null',
   );
@@ -111,7 +111,7 @@ it('finds the setting that a check names in a file that was replaced', () => {
   ]);
 });
 
-it('offers to go back only if a mistake cannot be undone', () => {
+it('offers to go back only if a mistake cannot be undone', { tags: ['nightly'] }, () => {
   const listRetries = (id: string, script: string): boolean[] => {
     const lab = getTask(id).load(0);
     const { diagnosis } = new ScriptedTask(lab).diagnoseScript(lab.wrong[script] ?? expect.unreachable());
@@ -121,7 +121,9 @@ it('offers to go back only if a mistake cannot be undone', () => {
   expect(listRetries('ts-etcd-cert-path', 'cluster-ca-overwritten.sh')).toEqual([true]);
 });
 
-it('describes no mistake as an omission or a thought, because a typed value leaves the same state', () => {
+it('describes no mistake as an omission or a thought, because a typed value leaves the same state', {
+  tags: ['nightly'],
+}, () => {
   const sentences = listScriptedTaskIds()
     .flatMap((id) => describeScripts(getTask(id).load(0).wrong))
     .map(({ description }) => description);

@@ -24,7 +24,7 @@ it.each([
   expect(formatDiagnosis(task.diagnoseScript(lines.join('\n')).diagnosis)).toMatchSnapshot();
 });
 
-it('does not call a value misplaced that another container lacks', () => {
+it('does not call a value misplaced that another container lacks', { tags: ['nightly'] }, () => {
   const template = readLab('wl-requests-share-node')!;
   const values = { ...drawValues(template, 0), ns: 'bindery', app: 'folio', replicas: 3 };
   const script = `kubectl -n bindery scale deploy folio --replicas=0

@@ -115,12 +115,13 @@ kubectl apply -k overlays/prod`;
   return formatDiagnosis(new ScriptedTask(withValues(template, values)).diagnoseScript(script).diagnosis);
 }
 
-it('blames the patch file of an overlay for the name of its container', () => {
+it('blames the patch file of an overlay for the name of its container', { tags: ['nightly'] }, () => {
   expectMasked(diagnoseOverlay({ container: 'nginx' })).toMatchSnapshot();
 });
 
 it.each([{ tag: '1.29' }, { limit: '69Mi' }, { target: 'p-press' }])(
   'blames no correct line of an overlay with %o',
+  { tags: ['nightly'] },
   (mistake) => {
     expectMasked(diagnoseOverlay(mistake)).toMatchSnapshot();
   },

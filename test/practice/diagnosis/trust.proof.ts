@@ -75,13 +75,13 @@ it.each([
   ['embeds a certificate with a command', 'gen-rbac/kubeconfig', 'broken-portable.sh'],
   ['keeps the kind of a role that the repair creates', 'ca-rbac-revoke-secrets', 'view.sh'],
   ['creates the data of a Secret with a command', 'wl-image-pull-secret', 'generic.sh'],
-])('%s', (_, id, name) => {
+])('%s', { tags: ['nightly'] }, (_, id, name) => {
   const task = getTask(id);
   const lab = task.load(task.kind === 'goal' ? 1 : 0);
   expectMasked(describeDiagnosis(new ScriptedTask({ ...lab, wrong: {} }), lab.wrong[name]!)).toMatchSnapshot();
 });
 
-it('names a wrong namespace in a troubleshooting task that has no repair left', () => {
+it('names a wrong namespace in a troubleshooting task that has no repair left', { tags: ['nightly'] }, () => {
   const script = `kubectl delete pvc bookings-data -n garnet
 echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: bookings-data}, spec: {accessModes: [ReadWriteOnce], \
 storageClassName: durable, resources: {requests: {storage: 1Gi}}}}' | kubectl apply -f -
@@ -121,7 +121,7 @@ it.each([
   expectMasked(describeDiagnosis(unscripted, script)).toMatchSnapshot();
 });
 
-it('names a wrong namespace in an incident', () => {
+it('names a wrong namespace in an incident', { tags: ['nightly'] }, () => {
   const lab = createIncidentWith('service-target-port');
   const script = `kubectl get services -n ${lab.namespace} -o yaml > services.yaml
 kubectl delete -f services.yaml
@@ -131,7 +131,7 @@ sleep 60`;
   expectMasked(describeDiagnosis(new ScriptedTask(lab, prepareIncident(lab)), script)).toMatchSnapshot();
 });
 
-it('does not tell the story of a script that goes on to edit the same objects', () => {
+it('does not tell the story of a script that goes on to edit the same objects', { tags: ['nightly'] }, () => {
   const lab = getTask('sn-netpol-choose-file').load(0);
   const edited = lab.wrong['either-edited.sh']!;
   const task = new ScriptedTask({ ...lab, wrong: { 'either-edited.sh': edited } });
@@ -143,7 +143,7 @@ it('does not tell the story of a script that goes on to edit the same objects', 
 it.each([
   ['in another namespace', ''],
   ['in the right namespace', '-n handbook'],
-])('repairs a claim of an incident that was recreated too large, %s', (_, flag) => {
+])('repairs a claim of an incident that was recreated too large, %s', { tags: ['nightly'] }, (_, flag) => {
   const lab = createIncident({ level: 1, seed: 755460 });
   const script = `kubectl delete pvc attachments-data -n handbook
 echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: attachments-data}, spec: {accessModes: [ReadWriteOnce], \

@@ -153,7 +153,7 @@ for (const family of listTaskFamilies())
     it('generates valid, repeatable labs that follow the conventions', () =>
       expectWellFormed(tasksOfSeeds(family.id, 1, 6), 3));
 
-    it('does so for 200 seeds', () => expectWellFormed(tasksOfSeeds(family.id, 1, 200), 60));
+    it('does so for 200 seeds', { tags: ['nightly'] }, () => expectWellFormed(tasksOfSeeds(family.id, 1, 200), 60));
   });
 
 it('has the skills of labs/skills.yaml (run `npx tsx scripts/curriculum.ts` after a change)', () => {

@@ -154,7 +154,7 @@ describe('the generated exam', () => {
     expect(sumOf(tasks.map((task) => task.minutes))).toBeGreaterThanOrEqual(Math.min(limit * 0.7, limit - 5));
   });
 
-  it('avoids the tasks and shapes of an earlier exam, unless a seed is given', () => {
+  it('avoids the tasks and shapes of an earlier exam, unless a seed is given', { tags: ['nightly'] }, () => {
     const store = createStore();
     const { exam } = new Session(store);
     const takeExam = (options: { seed?: number }): string[] => {
@@ -177,7 +177,7 @@ describe('the generated exam', () => {
     expect(() => planExam(createStore(), 'generated', 1, { domain: ['storage'] })).toThrow('only --seed');
   });
 
-  it('grades a task that was solved on its own host', () => {
+  it('grades a task that was solved on its own host', { tags: ['nightly'] }, () => {
     const store = createStore();
     const { exam } = new Session(store);
     const { tasks } = exam.start('generated', { seed: 1 });
@@ -205,7 +205,7 @@ describe('the hard exam', () => {
       expect(sumOf(tasks.map((task) => (task.domain === name ? task.weight : 0)))).toBe(weight);
   });
 
-  it('gives full points for the solution of a hard task on its own host', async () => {
+  it('gives full points for the solution of a hard task on its own host', { tags: ['nightly'] }, async () => {
     const candidate = new Candidate([], 'hard', { seed: 1, incidents: readIncidentCatalog() });
     const { exam } = candidate.session;
     const { n, lab } = exam.running().tasks.find((task) => parseGeneratedId(task.lab.id)?.level === 3)!;

@@ -42,7 +42,7 @@ it('the first lab of the guide is whole, and passes without a warning', () => {
   ).toEqual([]);
 });
 
-it('the example passes verification', () => {
+it('the example passes verification', { tags: ['nightly'] }, () => {
   const lines: string[] = [];
   for (const { name, points, passed } of proveLab(
     loadLab('workloads-scheduling/wl-press-hands', folder),

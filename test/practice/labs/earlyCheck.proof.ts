@@ -3,7 +3,7 @@ import { setSlowApiServer } from '#cluster/apiServerOutage.ts';
 import { runScript } from '#practice/terminal/scripts/userScript.ts';
 import { createRunsOf } from '../../tasks/runs.ts';
 
-it('grades a right answer the same while etcd restarts after an edit of its manifest', () => {
+it('grades a right answer the same while etcd restarts after an edit of its manifest', { tags: ['nightly'] }, () => {
   const runs = createRunsOf('gen-services/service-cidr', 414616);
   const run = runs.fork();
   const edit = 's/^    - etcd$/&\\n    - --log-level=warn/';

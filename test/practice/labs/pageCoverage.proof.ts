@@ -70,6 +70,6 @@ it('names only existing pages in seeAlso', () => {
 
 it('covers every lab', () => expect(readLabs().flatMap(listGaps)).toEqual([]));
 
-it.each(listTaskFamilies().map(({ id }) => id))('covers every shape of %s', (family) => {
+it.each(listTaskFamilies().map(({ id }) => id))('covers every shape of %s', { tags: ['nightly'] }, (family) => {
   expect(tasksOfShapes(family).map(generateTask).flatMap(listGaps)).toEqual([]);
 });

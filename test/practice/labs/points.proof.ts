@@ -141,7 +141,7 @@ it.each([
   ['charges a wrong value once', `${editSite}\n${restartSite}`, 65],
   ['finds a missing restart', editSite, 40],
   ['pays nothing for a restart alone', restartSite, 0],
-])('config-file %s', (_, script, points) => {
+])('config-file %s', { tags: ['nightly'] }, (_, script, points) => {
   expect(gradeAfter(drawTask('gen-workloads', 775500), script).points).toBe(points);
 });
 

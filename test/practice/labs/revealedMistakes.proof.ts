@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { listSurveyedTasks } from './revealedMistakes.ts';
 import { revealedMistakes } from './savedRevealedMistakes.ts';
 
-it('has every lab, and every goal at each level', () => {
+it('has every lab, and every goal at each level', { tags: ['nightly'] }, () => {
   const ids = listSurveyedTasks().map(({ id }) => id);
   expect(Object.keys(revealedMistakes).sort(), 'run `npm run update -- ID`').toEqual(ids.sort());
 });

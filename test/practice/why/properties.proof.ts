@@ -147,6 +147,7 @@ const nodes: Scenario = {
 
 it.each(Object.entries({ roles, volumes, nodes }))(
   'agrees with the simulator about %s',
+  { tags: ['nightly'] },
   async (_, { fields, create, works, ask }) => {
     const variants = fc.record(
       Object.fromEntries(Object.entries(fields).map(([field, values]) => [field, fc.constantFrom(...values)])),

@@ -38,7 +38,7 @@ function prepareElsewhere(home: CachingHome, request: StartRequest | undefined):
   expect(capture()).toEqual(before);
 }
 
-it('starting and resetting a prepared lab run no setup, and discard the work in it', () => {
+it('starting and resetting a prepared lab run no setup, and discard the work in it', { tags: ['nightly'] }, () => {
   const home = new CachingHome().withSandbox();
   prepareElsewhere(home, home.session.starts.ofLab(id));
   home.session.start(id);
@@ -54,13 +54,17 @@ it('starting and resetting a prepared lab run no setup, and discard the work in 
   expect(home.session.check().passed).toBe(false);
 });
 
-it.each(['gen-rbac-2-7', 'incident-1-3'])('%s is prepared in advance, and is reset from the cache', (id) => {
-  const home = new CachingHome().withSandbox();
-  prepareElsewhere(home, home.session.starts.ofLab(id));
-  home.session.start(id);
-  home.session.reset();
-  expect(home.setups).toBe(0);
-});
+it.each(['gen-rbac-2-7', 'incident-1-3'])(
+  '%s is prepared in advance, and is reset from the cache',
+  { tags: ['nightly'] },
+  (id) => {
+    const home = new CachingHome().withSandbox();
+    prepareElsewhere(home, home.session.starts.ofLab(id));
+    home.session.start(id);
+    home.session.reset();
+    expect(home.setups).toBe(0);
+  },
+);
 
 it('a drill and its repeat are prepared in advance', () => {
   const home = new CachingHome();

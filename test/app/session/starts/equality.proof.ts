@@ -40,12 +40,12 @@ it('a generated task is shifted into the next year', () => {
   );
 });
 
-it('an incident is prepared again once its clock would be behind', () => {
+it('an incident is prepared again once its clock would be behind', { tags: ['nightly'] }, () => {
   const incident = requireLab(generateIncident(readIncidentCatalog(), { level: 1, seed: 3 }));
   expect(expectEqualAfter(days, inputOf(incident))).toBe(false);
 });
 
-it('an incident on a prebuilt application has the same age whenever it is opened', () => {
+it('an incident on a prebuilt application has the same age whenever it is opened', { tags: ['nightly'] }, () => {
   const lab = requireLab(generateIncident(readIncidentCatalog(), { level: 1, seed: 3 }));
   const home = new CachingHome();
   const { store } = home;

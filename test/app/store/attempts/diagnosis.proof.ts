@@ -46,7 +46,9 @@ const maskTimes = (text: string): string => text.replace(/\d:\d\d/g, '0:00');
 const readDiagnosis = ({ session }: AttemptFixture): string =>
   formatRemarks(session.reviews.addDiagnosis(session.check()), style).trim();
 
-it("ends a check with what differs, and adds the author's sentence for the same mistake", async () => {
+it("ends a check with what differs, and adds the author's sentence for the same mistake", {
+  tags: ['nightly'],
+}, async () => {
   expect(check(await attempt(misplace))).toMatchInlineSnapshot(`
     "Publish the offers
        0/50 × failed     The ConfigMap exists
@@ -83,7 +85,7 @@ it('has no diagnosis before the first change, and no accusation for unfinished w
   );
 });
 
-it("diagnoses a lab that is played from the user's own directory", async () => {
+it("diagnoses a lab that is played from the user's own directory", { tags: ['nightly'] }, async () => {
   const source = { directory: '/labs/offers', warnings: [], missing: [] };
   expect(readDiagnosis(await attempt(misplace, { source }))).toBe(readDiagnosis(await attempt(misplace)));
 });
@@ -118,7 +120,7 @@ const secretLab: Partial<Lab> = {
 
 const listRows = (fixture: AttemptFixture): string[] => check(fixture).match(/(?<=× failed +)\S.*/g) ?? [];
 
-it('shows only the symptom of a hidden fault, but keeps every finding in JSON', async () => {
+it('shows only the symptom of a hidden fault, but keeps every finding in JSON', { tags: ['nightly'] }, async () => {
   const fixture = await attempt(['kubectl create configmap notes'], secretLab);
   expect(check(fixture)).toMatchInlineSnapshot(`
     "Publish the offers
@@ -135,7 +137,9 @@ it('shows only the symptom of a hidden fault, but keeps every finding in JSON', 
   expect(formatReview(fixture.review(), style)).not.toMatch(/apple|pear/);
 });
 
-it('shows a hidden requirement once the user has changed what it reads, or no symptom is left', async () => {
+it('shows a hidden requirement once the user has changed what it reads, or no symptom is left', {
+  tags: ['nightly'],
+}, async () => {
   const fixture = await attempt([`kubectl patch configmap prices -n shop -p '{"data":{"apple":"4"}}'`], secretLab);
   expect(listRows(fixture)).toEqual([
     'The offers are served',
@@ -181,7 +185,7 @@ it('names the open item if the search of a check stops without a result', async 
   expect(readDiagnosis(fixture)).toBe('The next requirement is "The ConfigMap exists".');
 });
 
-it('calls it a mistake only in the review of submitted work', async () => {
+it('calls it a mistake only in the review of submitted work', { tags: ['nightly'] }, async () => {
   const fixture = new AttemptFixture([lab]);
   const readLabel = () => /^(Mistake|Why it fails):/m.exec(formatReview(fixture.review(), style))?.[1];
   fixture.session.startTest(lab.id);
@@ -244,7 +248,7 @@ it.each([
   expect(readHints(fixture)).toBe('1 of 3: First.\n2 of 3: Second.\n3 of 3: Last.');
 });
 
-it('has hints for each mistake, and lists them and `why` in the review', async () => {
+it('has hints for each mistake, and lists them and `why` in the review', { tags: ['nightly'] }, async () => {
   const fixture = await attempt([]);
   const hints = [readHint(fixture)];
   await fixture.type(...misplace);
@@ -418,7 +422,7 @@ it('has the diagnosis in --json and in Korean', async () => {
   );
 });
 
-it('saves the chain of `why` when an exam task is diagnosed', async () => {
+it('saves the chain of `why` when an exam task is diagnosed', { tags: ['nightly'] }, async () => {
   const ready = { that: 'object.status.phase == "Running"', expect: 'a running Pod' };
   const target = { resource: 'pods', namespace: 'shop', name: 'web' };
   const checks = [{ id: 'runs', kind: 'converge', title: 'It runs', weight: 100, ...target, conditions: [ready] }];

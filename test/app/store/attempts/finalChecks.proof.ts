@@ -49,7 +49,7 @@ it.each([
 it.each([
   ['broken', 's/DoNotSchedule/ScheduleAnyway/; s/maxSkew: 1/maxSkew: 2/'],
   ['missed', 's/maxSkew: 1/maxSkew: 2/'],
-])('reports %s after %s, although one check grades both fields', async (outcome, edit) => {
+])('reports %s after %s, although one check grades both fields', { tags: ['nightly'] }, async (outcome, edit) => {
   const fixture = new AttemptFixture();
   fixture.session.finalChecks.start(1273);
   await fixture.type(`kubectl -n garnet get deploy tickets -o yaml | sed '${edit}' | kubectl replace -f -`);
@@ -104,7 +104,7 @@ it.each(['base host', 'working directory'])('accepts the repair of an answer fil
   expect([readdirSync(directory), fixture.session.check().points]).toEqual([[], 0]);
 });
 
-it('continues as a lab that does not blame the user, and that counts for nothing', async () => {
+it('continues as a lab that does not blame the user, and that counts for nothing', { tags: ['nightly'] }, async () => {
   const fixture = new AttemptFixture();
   const { session } = fixture;
   const before = session.progress.readiness();

@@ -1,4 +1,5 @@
 // Tests when the review of an incident reports its evidence and its repair.
+// @module-tag nightly
 import { expect, it } from 'vitest';
 import { reviewJson } from '#app/cli/text/reviewText.ts';
 import { diagnoseGradedAttempt } from '#practice/session/review/diagnosis.ts';

@@ -164,7 +164,9 @@ describe('a test', () => {
 });
 
 describe('a dispute', () => {
-  it('withdraws the test, reports it as it was submitted, and never replaces a file', async () => {
+  it('withdraws the test, reports it as it was submitted, and never replaces a file', {
+    tags: ['nightly'],
+  }, async () => {
     const fixture = startTest();
     const { session } = fixture;
     const { disputes } = session.reviews;

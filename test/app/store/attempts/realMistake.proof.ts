@@ -119,7 +119,7 @@ describe('a missing -n', () => {
     ['a pipeline that succeeds', pipeline, []],
     ['a list, which does not fail', count, []],
     ['an upgrade of a release', upgrade, [`ssh base '${addRepository} && ${install}'`]],
-  ])('is a slip in %s, and the first hint corrects it', async (_, item, prepare) => {
+  ])('is a slip in %s, and the first hint corrects it', { tags: ['nightly'] }, async (_, item, prepare) => {
     const lab = defineLab([item], { prepare: [...offers.prepare, ...prepare] });
     const { slips, listLosses, readHint } = await submit(lab, item[1].replace(' -n shop', ''));
 
@@ -230,7 +230,7 @@ describe('a missing -n', () => {
     expect([slips, listLosses()]).toEqual([['namespace 100'], []]);
   });
 
-  it('is a slip if later commands have built on the failed one', async () => {
+  it('is a slip if later commands have built on the failed one', { tags: ['nightly'] }, async () => {
     const item: Item = [
       'In `shop`, stop `web`, and write its number of replicas to `answer.txt`. Then run `2` replicas.',
       `${scale(0)}; echo 0 > answer.txt; ${scale(2)}`,
@@ -281,7 +281,7 @@ describe('a missing -n', () => {
     expect(user.store.readProgress().attempts[0]?.slips).toMatchObject([{ kind: 'namespace', points: 100 }]);
   });
 
-  it('is corrected without an editor that the user has opened since', async () => {
+  it('is corrected without an editor that the user has opened since', { tags: ['nightly'] }, async () => {
     const user = new AttemptFixture([defineLab([replicas], { prepare: [...offers.prepare, createWeb] })]);
     user.terminal.install('vi', 'echo 3 > "$1"');
     user.session.startTest(offers.id);
@@ -293,7 +293,7 @@ describe('a missing -n', () => {
     );
   });
 
-  it('is a slip in a deletion, although the user has changed the object since', async () => {
+  it('is a slip in a deletion, although the user has changed the object since', { tags: ['nightly'] }, async () => {
     const remove = 'kubectl delete configmap prices -n shop';
     const item: Item = [
       'Delete `prices` in `shop`.',
@@ -377,7 +377,7 @@ describe('a missing -n', () => {
     expect({ text, slips }).toMatchSnapshot();
   });
 
-  it('is not counted again below the result once it is repaired', async () => {
+  it('is not counted again below the result once it is repaired', { tags: ['nightly'] }, async () => {
     const { user, session } = await submit(defineLab([account, unstated]), unscoped(createAccount));
     const listKinds = (): string[] => session.progress.slipsOfOpenLab().made.map(({ kind }) => kind);
     expect(listKinds()).toEqual(['namespace']);
@@ -387,7 +387,9 @@ describe('a missing -n', () => {
     expect(listKinds()).toEqual([]);
   });
 
-  it('belongs to the wrong command, and not to an earlier one for another namespace of the task', async () => {
+  it('belongs to the wrong command, and not to an earlier one for another namespace of the task', {
+    tags: ['nightly'],
+  }, async () => {
     const inPublic = createAccount.replace('shop', 'kube-public');
     const other: Item = ['Create it in `kube-public` too.', inPublic, { ...account[2], namespace: 'kube-public' }];
     const { store } = await submit(
@@ -562,7 +564,7 @@ describe('a failed command', () => {
     expect((await submit(defineLab([account, unstated]), ...lines)).readHints()).toMatchSnapshot();
   });
 
-  it('is corrected at once if it ran on the wrong host', async () => {
+  it('is corrected at once if it ran on the wrong host', { tags: ['nightly'] }, async () => {
     const copy = 'sudo cp /var/lib/kubelet/config.yaml /opt/kubelet.yaml';
     const item: Item = [
       'On `node01`, copy `/var/lib/kubelet/config.yaml` to `/opt/kubelet.yaml`.',
@@ -573,7 +575,7 @@ describe('a failed command', () => {
     expect((await submit(defineLab([item], { profile: 'standard' }), copy)).readHints()).toMatchSnapshot();
   });
 
-  it('is corrected together with the commands that complete its item', async () => {
+  it('is corrected together with the commands that complete its item', { tags: ['nightly'] }, async () => {
     const { readHints } = await submit(defineLab([chart, account]), addRepository.replace('repo', 'rpeo'));
 
     expect(readHints()).toMatchSnapshot();
@@ -596,7 +598,7 @@ describe('a failed command', () => {
     expect(readHints()).toMatchSnapshot();
   });
 
-  it('has its place as the way, in a task without written hints', async () => {
+  it('has its place as the way, in a task without written hints', { tags: ['nightly'] }, async () => {
     const { readHints } = await submit(defineLab([chart], { hints: [] }), install.replace('lab/', ''));
 
     expect(readHints()).toMatchSnapshot();
@@ -690,7 +692,7 @@ describe('the hints after a result', () => {
   const lab = defineLab([unstated], { hints });
   const createSmall = createOffers.replace('large', 'small');
 
-  it('continue after its text, skip none, and count only those that follow', async () => {
+  it('continue after its text, skip none, and count only those that follow', { tags: ['nightly'] }, async () => {
     const { session, diagnosis, readHints } = await submit(lab, createSmall);
     const [first] = listResultHints(diagnosis ?? expect.unreachable(), words);
     session.reviews.recordHintsOfResult(first?.ids ?? []);
@@ -718,7 +720,7 @@ describe('the hints after a result', () => {
     expect(session.opened().kind).toBe('retry');
   });
 
-  it('do not give the answer away before they advise going back', async () => {
+  it('do not give the answer away before they advise going back', { tags: ['nightly'] }, async () => {
     const restore = readLab('ca-etcd-snapshot-restore') as Lab;
     const line =
       'ssh controlplane "sudo mv /var/lib/etcd /var/lib/etcd.old && sudo etcdutl snapshot restore /srv/backup/nightly.db --data-dir /var/lib/etcd"';

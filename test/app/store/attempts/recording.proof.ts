@@ -29,7 +29,7 @@ function startLab(): AttemptFixture {
 
 const minutesOf = (milliseconds: number): number => Math.round(milliseconds / 60_000);
 
-it('reviews an attempt in progress and after it, and retries it as practice', async () => {
+it('reviews an attempt in progress and after it, and retries it as practice', { tags: ['nightly'] }, async () => {
   const user = startLab();
   const { session } = user;
   await user.type('# not a command', 'k get cm prices', 'k get cm prices -n shop', 'k create cm offers');
@@ -90,7 +90,7 @@ it('reviews an attempt in progress and after it, and retries it as practice', as
   expect(() => session.reviews.retry(1, 7)).toThrow('Command 7 not found. Attempt 1 has commands 1 to 6.');
 });
 
-it('orders the saves of an editor among the commands of another terminal', async () => {
+it('orders the saves of an editor among the commands of another terminal', { tags: ['nightly'] }, async () => {
   const user = startLab();
   const { terminal } = user;
   terminal.install('vi', 'echo draft > "$1"; hold; echo done > "$1"');
@@ -113,7 +113,7 @@ it('orders the saves of an editor among the commands of another terminal', async
   expect(await user.type('ls')).toBe('');
 });
 
-it('records kubectl edit as one command, and suggests the imperative one', async () => {
+it('records kubectl edit as one command, and suggests the imperative one', { tags: ['nightly'] }, async () => {
   const user = startLab();
   user.terminal.install('vi', 'sed "s/^  replicas: 0/  replicas: 1/" "$1" > "$OUT/new"; cat "$OUT/new" > "$1"');
   await user.type('k create deploy web --image=nginx --replicas=0 -n shop', 'k edit deploy web -n shop');
@@ -125,7 +125,7 @@ it('records kubectl edit as one command, and suggests the imperative one', async
   expect(shorter).toEqual([{ command: 2, line: 'k scale deploy web --replicas=1 -n shop', drill: 'dr-scale' }]);
 });
 
-it('separates the changes of background jobs, and records Ctrl-C', async () => {
+it('separates the changes of background jobs, and records Ctrl-C', { tags: ['nightly'] }, async () => {
   const user = startLab();
   const shell = user.openShell();
   const job = `(sleep 600; ${solve}) &`;
@@ -177,7 +177,7 @@ it("records the user's own kubectl with its files, and no path of the computer",
   ]);
 });
 
-it('reviews exam tasks only after the exam, without other tasks or late commands', async () => {
+it('reviews exam tasks only after the exam, without other tasks or late commands', { tags: ['nightly'] }, async () => {
   const user = new AttemptFixture();
   const { exam, reviews } = user.session;
   exam.start('mock-x');
@@ -263,7 +263,7 @@ it('records an attempt although an old record is a plain file', () => {
   expect(user.session.reviews.findCurrent()).toBe(10);
 });
 
-it('reports damaged, foreign and full records, and never fails a command', async () => {
+it('reports damaged, foreign and full records, and never fails a command', { tags: ['nightly'] }, async () => {
   const user = startLab();
   const { session } = user;
   const pathOf = (name: string): string => join(user.home, 'attempts/1', name);

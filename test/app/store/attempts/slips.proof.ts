@@ -139,7 +139,7 @@ class Learner {
   }
 }
 
-it('saves the kind, the cost, the command and one sentence', async () => {
+it('saves the kind, the cost, the command and one sentence', { tags: ['nightly'] }, async () => {
   const learner = new Learner();
   const { reboot: _, ...others } = work;
   for (const each of Object.values(others)) await learner.answer(each);
@@ -150,6 +150,7 @@ it('saves the kind, the cost, the command and one sentence', async () => {
 // test/practice/session/drills/recurringSlips.proof.ts has the kinds that drills can show.
 it.each(['anew', 'reboot', 'allowed', 'unapplied', 'error', 'unverified', 'omitted'] as const)(
   'names %s first, if it is in a third of the answers',
+  { tags: ['nightly'] },
   async (kind) => {
     const learner = new Learner();
     for (const each of [work[kind], work.name, careful, work[kind]]) await learner.answer(each);
@@ -157,7 +158,7 @@ it.each(['anew', 'reboot', 'allowed', 'unapplied', 'error', 'unverified', 'omitt
   },
 );
 
-it('names a recurring slip, and then that it has stopped', async () => {
+it('names a recurring slip, and then that it has stopped', { tags: ['nightly'] }, async () => {
   const learner = new Learner();
   expect(await learner.answer(work.namespace)).toBe('');
   expect(await learner.answer(work.namespace)).toBe('Wrong namespace, for the second time.');
@@ -322,7 +323,7 @@ it('opens no loss for a careless deletion that limits the score', async () => {
   expect(learner.session.progress.snapshot().losses).toEqual([]);
 });
 
-it('charges a repair that a reboot would undo with the points that it lost', async () => {
+it('charges a repair that a reboot would undo with the points that it lost', { tags: ['nightly'] }, async () => {
   const learner = new Learner();
   await learner.answer(work.reboot);
 
@@ -423,7 +424,7 @@ it.each([
   expect(learner.saved.map((line) => line.split(',')[0])).toEqual(kinds);
 });
 
-it('names no slip after a visit to the documentation', async () => {
+it('names no slip after a visit to the documentation', { tags: ['nightly'] }, async () => {
   const learner = new Learner();
   for (const each of [work.error, work.unapplied]) {
     await learner.begin(each);

@@ -97,7 +97,7 @@ it('only corrects a value that the task states', async () => {
   expect(await lose(stating, immediate)).toEqual({ slips: ['value'], hints: ['the repair'] });
 });
 
-it('does not count the slip of an exam again in its repair', async () => {
+it('does not count the slip of an exam again in its repair', { tags: ['nightly'] }, async () => {
   expect(await lose(stating, immediate, routes.repair)).toEqual({ slips: [], hints: ['the repair'] });
 });
 

@@ -39,7 +39,7 @@ kind: HTTPRoute
 metadata: {name: ${name}}
 spec: {${spec}}`;
 
-it('serves routes and reports their status until the controller stops', async () => {
+it('serves routes and reports their status until the controller stops', { tags: ['nightly'] }, async () => {
   // A Gateway gets an address, and requests for its hostnames reach the routes' backends.
   await apply(
     mill +

@@ -27,7 +27,7 @@ const listPodSubnets = `kubectl get pods -o jsonpath='{range .items[*]}{.spec.no
 const requestServer =
   'kubectl exec client -- wget -qO- -T 2 server 2>&1 | grep -E -o "Welcome to nginx!</h1>|timed out"';
 
-it('starts with NotReady nodes and Pending CoreDNS Pods', async () => {
+it('starts with NotReady nodes and Pending CoreDNS Pods', { tags: ['nightly'] }, async () => {
   const type = createSession();
   expect(
     await type(
@@ -44,7 +44,9 @@ container runtime network not ready: NetworkReady=false reason:NetworkPluginNotR
 `);
 });
 
-it('flannel rejects nodes outside its network; with the right one, Pods communicate and NetworkPolicies are not enforced', async () => {
+it('flannel rejects nodes outside its network; with the right one, Pods communicate and NetworkPolicies are not enforced', {
+  tags: ['nightly'],
+}, async () => {
   const type = createSession();
   expect(
     await type(
@@ -70,7 +72,9 @@ node01         Ready   <none>          27m   v${version}
   `);
 });
 
-it('calico-node creates a pool from the Pod network and enforces NetworkPolicies; its files remain after removal', async () => {
+it('calico-node creates a pool from the Pod network and enforces NetworkPolicies; its files remain after removal', {
+  tags: ['nightly'],
+}, async () => {
   const type = createSession();
   await type(`kubectl apply -f ${calico}/calico.yaml; sleep 60`, ...traffic);
   expect(
@@ -109,7 +113,7 @@ timed out
   `);
 });
 
-it("the Calico operator accepts only pools within the cluster's Pod network", async () => {
+it("the Calico operator accepts only pools within the cluster's Pod network", { tags: ['nightly'] }, async () => {
   const type = createSession();
   expect(
     await type(
@@ -152,7 +156,7 @@ it('the final Weave Net release provides connectivity and enforces NetworkPolici
   `);
 });
 
-it('Calico fails without its permissions, and recovers with them', async () => {
+it('Calico fails without its permissions, and recovers with them', { tags: ['nightly'] }, async () => {
   const type = createSession();
   const listPods = "kubectl -n kube-system get pods --no-headers | awk '/^calico/ {print $2}'";
   const restart = "kubectl -n kube-system delete pods -l 'k8s-app in (calico-node,calico-kube-controllers)'; sleep 60";
@@ -175,7 +179,7 @@ it('Calico fails without its permissions, and recovers with them', async () => {
   expect(await type(listPods)).toBe('1/1\n1/1\n1/1\n');
 });
 
-it("NGINX Gateway Fabric's chart sets the node ports and the traffic policy", async () => {
+it("NGINX Gateway Fabric's chart sets the node ports and the traffic policy", { tags: ['nightly'] }, async () => {
   const type = createSession();
   const gateway =
     '{apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: web}, spec: {gatewayClassName: nginx, listeners: [{name: http, port: 80, protocol: HTTP}]}}';

@@ -119,7 +119,7 @@ node02         Ready   <none>          75m   v${version}
 `);
 });
 
-it("a joining control plane node uses the cluster's certificate directory", async () => {
+it("a joining control plane node uses the cluster's certificate directory", { tags: ['nightly'] }, async () => {
   const ages = [/(?<= )\d+(?=s {3}v)/g];
   const user = await openRootShell('controlplane');
   await user.session([

@@ -5,7 +5,7 @@ import { expectMasked } from '../../../masks.ts';
 import { version } from '../../../versions.ts';
 import { openRootShell } from './rootShell.ts';
 
-it('a dry run writes files to a temporary directory and prints the API changes', async () => {
+it('a dry run writes files to a temporary directory and prints the API changes', { tags: ['nightly'] }, async () => {
   const lines = [
     `kubeadm reset -f > /dev/null 2>&1; kubeadm init --dry-run --kubernetes-version v${version} > dry`,
     `grep '^.dryrun' dry | cut -d' ' -f1-6 | sort | uniq -c; grep -A18 'on resource "rolebindings"' dry | head -n 20`,
@@ -132,7 +132,7 @@ To see the stack trace of this error execute with --v=5 or higher
 `);
 });
 
-it('preserves custom kubelet, kube-proxy and CoreDNS configuration', async () => {
+it('preserves custom kubelet, kube-proxy and CoreDNS configuration', { tags: ['nightly'] }, async () => {
   const lines = [
     'for n in node01 node02; do ssh $n kubeadm reset -f; done > /dev/null 2>&1; kubeadm reset -f > /dev/null 2>&1',
     `printf 'apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v${version}\\nnetworking:\\n  podSubnet: 10.5.0.0/16\\n---\\napiVersion: kubelet.config.k8s.io/v1beta1\\nkind: KubeletConfiguration\\nmaxPods: 17\\n---\\napiVersion: kubeproxy.config.k8s.io/v1alpha1\\nkind: KubeProxyConfiguration\\nmode: nftables\\n' > own.yaml`,

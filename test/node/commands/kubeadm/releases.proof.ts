@@ -23,7 +23,7 @@ const restartKubelet = 'sudo systemctl daemon-reload && sudo systemctl restart k
 const etcdctl =
   'sudo etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key';
 
-it('upgrades a cluster from v1.36 to v1.37 with the commands of the official page', async () => {
+it('upgrades a cluster from v1.36 to v1.37 with the commands of the official page', { tags: ['nightly'] }, async () => {
   const run = await logIn('old');
   const succeed = async (line: string): Promise<void> =>
     expect(await run(`${line}; echo status $?`)).toMatch(/\nstatus 0\n$|^status 0\n$/);
@@ -172,7 +172,7 @@ it('kubeadm v1.37 has its own images, API versions, feature gates and kube-proxy
   `);
 });
 
-it('a v1.37 host has etcd 3.7 and the matching crictl and Helm', async () => {
+it('a v1.37 host has etcd 3.7 and the matching crictl and Helm', { tags: ['nightly'] }, async () => {
   const run = await logIn('standard');
   expect(
     await run('etcdctl version; etcdutl version; crictl --version; helm version --short; kubelet --version'),

@@ -98,7 +98,7 @@ The preflight check "CreateJob" was skipped because there are no schedulable Nod
 `);
 });
 
-it('upgrades a control plane node to the next patch release', async () => {
+it('upgrades a control plane node to the next patch release', { tags: ['nightly'] }, async () => {
   const lines = [
     `kubeadm upgrade apply v${latestPatch} -y 2>&1 | tail -n 6`,
     `apt-get install -y --allow-change-held-packages kubeadm > /dev/null; kubeadm upgrade plan v${latestPatch} | sed -n '/^COMPONENT/,/^$/p'`,

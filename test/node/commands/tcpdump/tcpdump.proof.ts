@@ -28,7 +28,7 @@ it('prints a capture file exactly as tcpdump does', async () => {
 const pod = (name: string, node: string, args: string): string =>
   `kubectl run ${name} --overrides='{"spec":{"nodeName":"${node}"}}' ${args}`;
 
-it('captures Pod-to-Service traffic with the correct addresses on each interface', async () => {
+it('captures Pod-to-Service traffic with the correct addresses on each interface', { tags: ['nightly'] }, async () => {
   const ages = [/(?<= {2})\d+(?=s\s)/g];
   const user = new TerminalDriver(initialClusterState('standard'));
   await user.session([

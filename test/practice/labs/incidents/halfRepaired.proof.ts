@@ -5,7 +5,7 @@ import { askIncidentWhy, listPhantoms, readIncidentHints, runRepair } from './he
 import { createIncidentWith, grade, prepareIncident } from './proof.ts';
 import { incidentOf, patch } from './repairs.ts';
 
-it('gives the hint of the fault that a workaround hides', () => {
+it('gives the hint of the fault that a workaround hides', { tags: ['nightly'] }, () => {
   const lab = incidentOf('wiki', 'run-as-root');
   const start = prepareIncident(lab);
   const field = '/spec/template/spec/securityContext/runAsNonRoot';

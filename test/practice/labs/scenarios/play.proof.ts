@@ -6,7 +6,7 @@ import { bakery, play, writeScenario } from './fixture.ts';
 const terminalAdvice = 'Run `cka-lab ssh controlplane` to open the terminal, and';
 
 describe('a scenario', () => {
-  it('is played from the introduction to the closing page', async () => {
+  it('is played from the introduction to the closing page', { tags: ['nightly'] }, async () => {
     const { page, check, type, session, store } = play(bakery);
     expect(page()).toBe(`The oven is ready.
 
@@ -163,7 +163,7 @@ describe('a setup script', () => {
     'kubectl get pods --watch >/dev/null 2>&1',
     'kubectl proxy >/dev/null',
     'grow() { [ "$1" -gt 30 ] || { grow $(($1 + 1)); grow $(($1 + 1)); }; }; grow 0',
-  ])('is stopped if it never ends: %s', async (line) => {
+  ])('is stopped if it never ends: %s', { tags: ['nightly'] }, async (line) => {
     const { setup, type } = play(writeScenario({ 'foreground.sh': `cd /opt\n${line}\n` }));
     expect(setup()).toBe(
       'Setup: foreground.sh, line 2: the script was stopped at the limit of 10 simulated minutes without progress.',
@@ -175,7 +175,7 @@ describe('a setup script', () => {
     'echo a | sed ":a;ba"',
     'seq 1 300000 > /tmp/list; while true; do sort /tmp/list | sha256sum; done',
     'while true; do kubectl -n kube-system rollout restart deployment/coredns; sleep 2; done',
-  ])('is stopped at the limit on work: %s', (line) => {
+  ])('is stopped at the limit on work: %s', { tags: ['nightly'] }, (line) => {
     expect(play(writeScenario({ 'background.sh': `exec >/dev/null\n${line}` })).setup()).toBe(
       'Setup: background.sh, line 2: the script was stopped at the limit of 400,000 units of work.',
     );

@@ -56,25 +56,29 @@ it.each(['new', 'some'] as const)(
   },
 );
 
-it.each(['new', 'some'] as const)("tomorrow's list is as announced at every hour, for experience %s", (experience) => {
-  const student = studentWith({ experience });
-  for (let day = 0; day < 12; day++) {
-    for (const item of listItems(student).filter(isPending))
-      if (item.kind === 'drill') student.drill(item.id, day % 3);
-      else student.complete(item);
-    // The announcement counts the days from today, and says what cannot be started early.
-    const announced = student.progress.tomorrow().items.map(({ opensAt: _, ...item }) => {
-      const { cause } = item;
-      return 'daysAgo' in cause ? { ...item, ...explain({ ...cause, daysAgo: cause.daysAgo + 1 }) } : item;
-    });
-    student.sleep();
-    const morning = student.now;
-    for (const hours of [-9, 14.9, 0]) {
-      student.now = morning + hours * 60 * minute;
-      expect(listItems(student)).toEqual(announced);
+it.each(['new', 'some'] as const)(
+  "tomorrow's list is as announced at every hour, for experience %s",
+  { tags: ['nightly'] },
+  (experience) => {
+    const student = studentWith({ experience });
+    for (let day = 0; day < 12; day++) {
+      for (const item of listItems(student).filter(isPending))
+        if (item.kind === 'drill') student.drill(item.id, day % 3);
+        else student.complete(item);
+      // The announcement counts the days from today, and says what cannot be started early.
+      const announced = student.progress.tomorrow().items.map(({ opensAt: _, ...item }) => {
+        const { cause } = item;
+        return 'daysAgo' in cause ? { ...item, ...explain({ ...cause, daysAgo: cause.daysAgo + 1 }) } : item;
+      });
+      student.sleep();
+      const morning = student.now;
+      for (const hours of [-9, 14.9, 0]) {
+        student.now = morning + hours * 60 * minute;
+        expect(listItems(student)).toEqual(announced);
+      }
     }
-  }
-});
+  },
+);
 
 it('an extra lab neither takes the place of a started tutorial nor adds drills', () => {
   const student = studentWith({ experience: 'new', minutes: 10 }).study(2);

@@ -226,7 +226,7 @@ describe('the verdict `ready`', () => {
     return student;
   };
 
-  it('needs a timed exam of mostly unseen tasks in the last three weeks', () => {
+  it('needs a timed exam of mostly unseen tasks in the last three weeks', { tags: ['nightly'] }, () => {
     const student = solveAll();
     student.takeExam('mock-a');
     expect(student.progress.readiness()).toMatchObject({
@@ -240,7 +240,7 @@ describe('the verdict `ready`', () => {
     expect(gapsOf(student)).toEqual(['exam-minutes']);
   });
 
-  it('is not given for an exam that can be paused, or a short one', () => {
+  it('is not given for an exam that can be paused, or a short one', { tags: ['nightly'] }, () => {
     for (const change of [{ practice: true }, { duration: 59 * minute }]) {
       const student = solveAll();
       student.takeExam('mock-e');
@@ -249,7 +249,7 @@ describe('the verdict `ready`', () => {
     }
   });
 
-  it('is not given for an exam of one domain', () => {
+  it('is not given for an exam of one domain', { tags: ['nightly'] }, () => {
     const student = solveAll();
     student.takeExam('mock-e');
     student.store.changeProgress(({ exams }) => {
@@ -258,7 +258,7 @@ describe('the verdict `ready`', () => {
     expect(gapsOf(student)).toEqual(['exam-minutes']);
   });
 
-  it('needs a pass, for which the built-in pages are free', () => {
+  it('needs a pass, for which the built-in pages are free', { tags: ['nightly'] }, () => {
     const missingAfter = (points: number) => {
       const student = solveAll();
       student.takeExam('mock-e', points);

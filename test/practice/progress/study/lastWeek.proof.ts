@@ -1,4 +1,5 @@
 // Simulates learners with experience who start seven days before their exam.
+// @module-tag nightly
 import { expect, it } from 'vitest';
 import { Learner } from './learner.ts';
 

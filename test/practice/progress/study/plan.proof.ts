@@ -67,7 +67,7 @@ describe("today's list", () => {
     expect(firstKinds).toEqual(['first', 'placement', 'placement']);
   });
 
-  it('leads a beginner through every tutorial in order', () => {
+  it('leads a beginner through every tutorial in order', { tags: ['nightly'] }, () => {
     const items = studentWith({ experience: 'new' }).study(10).days.flat();
     expect(items.filter(({ kind }) => kind === 'tutorial').map(({ id }) => id)).toEqual(
       fixedCatalog.tutorials.map(({ id }) => id),
@@ -236,7 +236,7 @@ describe('the exam date', () => {
     expect(skills).toEqual({ tried: tried.size, total: 60 });
   });
 
-  it('has a mock exam every week, until three days before', () => {
+  it('has a mock exam every week, until three days before', { tags: ['nightly'] }, () => {
     const { days } = studentWith({ examDate: '2026-03-20' }).study(18);
     const exams = days.flatMap((items, i) =>
       items.filter(({ kind }) => kind === 'exam').map(({ id }) => `${18 - i} ${id}`),

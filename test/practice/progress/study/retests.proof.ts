@@ -299,7 +299,9 @@ describe('a retest', () => {
     expect(retest.id).toMatch(/^incident-1-\d+$/);
   });
 
-  it('of an incident is the same incident if the user has met every other one that the search finds', () => {
+  it('of an incident is the same incident if the user has met every other one that the search finds', {
+    tags: ['nightly'],
+  }, () => {
     const id = 'incident-1-79582';
     const student = new Student({}, catalog);
     student.test(id, { points: 0 });
@@ -465,7 +467,7 @@ describe('the next step of a loss', () => {
     expect(student.session.reviews.repairs.findWork(item.cause)).toMatchObject({ lab: written[2], task: 3 });
   });
 
-  it("is the exam's work in the report too, unless the task was skipped", () => {
+  it("is the exam's work in the report too, unless the task was skipped", { tags: ['nightly'] }, () => {
     const student = createStudent();
     student.takeExam('mock-a', { [written[2]!]: 40, [written[3]!]: 0 });
     student.store.changeProgress(({ exams }) => void Object.assign(exams.at(-1)!.tasks[3]!, { attempted: false }));
@@ -662,7 +664,7 @@ it('calls a test one of the practice only if that had its subject', () => {
   expect(Object.fromEntries(causes)).toMatchObject({ rbac: 'new-subject', 'etcd-backup': 'practiced-skill' });
 });
 
-it('retests the losses of a learner who lacks single subjects', () => {
+it('retests the losses of a learner who lacks single subjects', { tags: ['nightly'] }, () => {
   const learner = new SubjectLearner(1);
   followPlan(learner, { experience: 'some', minutes: 60 }, 28, undefined, 13);
 

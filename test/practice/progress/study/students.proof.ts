@@ -94,7 +94,7 @@ it('slowness lowers readiness, although every task is solved', () => {
   expect(Math.abs(slow.progress.readiness().reached - (100 * 120) / (114 * 1.8))).toBeLessThan(2);
 });
 
-it('a month of absence lowers readiness, and practice restores it', () => {
+it('a month of absence lowers readiness, and practice restores it', { tags: ['nightly'] }, () => {
   const student = new Student().study(15);
   const before = expectedScore(student);
   student.sleep(30);

@@ -16,7 +16,7 @@ const listPending = ({ progress }: Student): PlanItem[] => progress.plan().items
 const dateIn = ({ store, now }: Student, days: number): string => formatDay(store.day(now) + days);
 
 describe('the share of what is new', () => {
-  it('meets every skill and core goal of a learner who lacks three of four subjects', () => {
+  it('meets every skill and core goal of a learner who lacks three of four subjects', { tags: ['nightly'] }, () => {
     const learner = new SubjectLearner(1, 75);
     followPlan(learner, { experience: 'some', minutes: 90 }, 14);
     expect(summarizeCourse(learner).unmet).toEqual([]);
@@ -117,7 +117,7 @@ describe('the core faults', () => {
     expect(listSymptoms(faults)).toEqual(listSymptoms([...catalog.incidents.faults]));
   });
 
-  it('are in the first exam of any week, with core goals in the other domains', () => {
+  it('are in the first exam of any week, with core goals in the other domains', { tags: ['nightly'] }, () => {
     const student = new Student({}, catalog);
     const skills = new Set<string | undefined>();
     for (let week = 0; week < 12; week++, student.sleep(7)) {

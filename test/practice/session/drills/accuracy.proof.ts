@@ -184,7 +184,7 @@ it.each([
   ]);
 });
 
-it('names the place to which a wrong line wrote', () => {
+it('names the place to which a wrong line wrote', { tags: ['nightly'] }, () => {
   const style = { theme: plainTheme, translations: loadTranslations('en'), width: 100 };
   const messages = [
     ['cordon-drain', 'k cordon controlplane'],
@@ -203,7 +203,7 @@ it('names the place to which a wrong line wrote', () => {
   `);
 });
 
-it('responds to every write, with the tip if it fits the mistake', () => {
+it('responds to every write, with the tip if it fits the mistake', { tags: ['nightly'] }, () => {
   const style = { theme: plainTheme, translations: loadTranslations('en'), width: 200 };
   const messages = [
     ['jsonpath-dotted-key', 'k get no node01 -o jsonpath={.a.b} > /opt/drill/out.txt'],
@@ -232,7 +232,7 @@ it('responds to every write, with the tip if it fits the mistake', () => {
   `);
 });
 
-it('gives short feedback that names the wrong step', () => {
+it('gives short feedback that names the wrong step', { tags: ['nightly'] }, () => {
   const style = { theme: plainTheme, translations: loadTranslations('en'), width: 200 };
   const manifest = 'k run __POD__ --image=nginx:1.29 --dry-run=client -o yaml';
   const messages = [
@@ -288,16 +288,22 @@ it.each([
     'labels: {app: __APP__}',
     '}], topologySpreadConstraints: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: other}}}]',
   ],
-])('in %s, blames the field %s whatever the name of the container', (id, field, metadata, rest) => {
-  const fields = ['__POD__', 'app', 'own'].map((name) => {
-    store.changeProgress((draft) => void draft.drills.splice(0));
-    drills.start(id);
-    const spec = `containers: [{name: ${name}, image: "nginx:1.29", ${rest}`;
-    type(`echo '{apiVersion: v1, kind: Pod, metadata: {name: __POD__, ${metadata}}, spec: {${spec}}}' | k apply -f -`);
-    return drills.giveUp().result?.slips?.[0]?.mistake.field;
-  });
-  expect(fields).toEqual([field, field, field]);
-});
+])(
+  'in %s, blames the field %s whatever the name of the container',
+  { tags: ['nightly'] },
+  (id, field, metadata, rest) => {
+    const fields = ['__POD__', 'app', 'own'].map((name) => {
+      store.changeProgress((draft) => void draft.drills.splice(0));
+      drills.start(id);
+      const spec = `containers: [{name: ${name}, image: "nginx:1.29", ${rest}`;
+      type(
+        `echo '{apiVersion: v1, kind: Pod, metadata: {name: __POD__, ${metadata}}, spec: {${spec}}}' | k apply -f -`,
+      );
+      return drills.giveUp().result?.slips?.[0]?.mistake.field;
+    });
+    expect(fields).toEqual([field, field, field]);
+  },
+);
 
 it('marks no word of a wrong line that only the solution spells differently', () => {
   drills.start('scale');
@@ -305,7 +311,7 @@ it('marks no word of a wrong line that only the solution spells differently', ()
   expect(drills.giveUp().result?.correction?.wrong.map(({ marks }) => marks)).toEqual([[]]);
 });
 
-it('records what was wrong, and corrects it in the spelling of the user', () => {
+it('records what was wrong, and corrects it in the spelling of the user', { tags: ['nightly'] }, () => {
   const describeSlip = ([id = '', ...lines]: string[]): string => {
     drills.start(id);
     for (const line of lines) type(line);
@@ -437,7 +443,7 @@ describe('a sprint', () => {
     expect(type('k get ns', 1).elapsed).toBe(4000);
   });
 
-  it('sets a record only if all ten are solved without a chosen seed', () => {
+  it('sets a record only if all ten are solved without a chosen seed', { tags: ['nightly'] }, () => {
     const play = (speed: number, { isSeedChosen = false, skips = 0, hints = 0, length = 10 } = {}): string => {
       const { variant } = drills.plan('sprint', 7);
       drills.start('sprint', 7, isSeedChosen);
@@ -506,7 +512,9 @@ describe('a sprint', () => {
   });
 });
 
-it('says what an incomplete answer lacks, and counts its recreation without calling the deletion wrong', () => {
+it('says what an incomplete answer lacks, and counts its recreation without calling the deletion wrong', {
+  tags: ['nightly'],
+}, () => {
   drills.start('run-pod');
   const views = [run, 'k delete po __POD__ -n __SPACE__ --force', 'SOLUTION'].map((line) => type(line));
   expect(views.map(({ missing, stillMissing }) => [missing, stillMissing !== undefined])).toEqual([

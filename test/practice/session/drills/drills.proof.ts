@@ -118,7 +118,7 @@ it('loads a drill without a tip, and rejects an edited file that the solution do
   expect(() => load({ 'b.yaml': 'a: 1' })).toThrow('the solution does not have the command "vim b.yaml"');
 });
 
-it('names the object that is wrong', () => {
+it('names the object that is wrong', { tags: ['nightly'] }, () => {
   session.drills.start('label-selector');
   const [namespace, label = ''] = namesInGoal();
   expect(type(`k delete po -n ${namespace} -l ${label} --now`).missing).toEqual([

@@ -63,7 +63,7 @@ it.each(Object.entries(work))('names %s first, if it is in a third of the answer
   expect(learner.shown).toEqual([kind]);
 });
 
-it('shows none to a careful learner, and drops one after 30 drills without it', () => {
+it('shows none to a careful learner, and drops one after 30 drills without it', { tags: ['nightly'] }, () => {
   const learner = new Learner();
   for (let i = 0; i < 15; i++) learner.answer(careful);
   expect(learner.store.readProgress().drills.filter(({ slips }) => slips)).toEqual([]);

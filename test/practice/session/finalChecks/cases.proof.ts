@@ -17,7 +17,7 @@ function draw(seed: number, list = cases): { task: string; answer: string } {
   return { task, answer: drawAnswer(task, seed, list) };
 }
 
-it('has at least 250 mistakes, in all domains, and only scripts that exist', () => {
+it('has at least 250 mistakes, in all domains, and only scripts that exist', { tags: ['nightly'] }, () => {
   const domains = tasks.flatMap(([id, { right, wrong }]) => {
     const options = parseGeneratedId(id);
     const lab = options && generateTask(options);

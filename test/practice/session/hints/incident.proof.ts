@@ -46,7 +46,7 @@ it('has a second command that is not the first one', () => {
   expect(repeating.map(({ id }) => id)).toEqual([]);
 });
 
-it('adds the present cause to the written one once the user has changed something', async () => {
+it('adds the present cause to the written one once the user has changed something', { tags: ['nightly'] }, async () => {
   const fixture = open('service-protocol');
   await fixture.type('kubectl scale deployment coredns -n kube-system --replicas=3');
   fixture.session.hint(words);
@@ -114,7 +114,9 @@ it('moves a backup out of the static Pod manifests before it follows the fault',
   expect(fixture.session.hint(words)).toMatchObject({ topic: 'where', number: 1 });
 });
 
-it('blames a guess, and not a right repair that has let Pods reach a node with another fault', async () => {
+it('blames a guess, and not a right repair that has let Pods reach a node with another fault', {
+  tags: ['nightly'],
+}, async () => {
   const lab = { ...createIncident({ level: 3, seed: 5 }), id: 'ts-incident' };
   const fixture = new AttemptFixture([lab]);
   const { session } = fixture;

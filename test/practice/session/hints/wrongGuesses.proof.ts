@@ -46,8 +46,8 @@ printf -- '---\\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: 
 
 // An iptables rule, and a removed probe after the solution has restarted its Deployment.
 defineCase(wrongGuesses, 'easy', 12);
-defineCase(wrongGuesses, 'hard', 107);
-defineCase(wrongGuesses, 'exam', 6);
+defineCase(wrongGuesses, 'hard', 107, nightly.tags);
+defineCase(wrongGuesses, 'exam', 6, nightly.tags);
 
 it('undoes a wrong value in front of the fault', nightly, () => {
   expectMasked(followToTheEnd(guess('database-password', setTargetPort('__FRONT__', 81)))).toMatchSnapshot();
@@ -95,7 +95,7 @@ it('names the list of a changed item', () => {
   expectMasked(guess('cronjob-suspended', script).readHints()).toMatchSnapshot();
 });
 
-it('corrects the one wrong setting of a file that was replaced as a whole', () => {
+it('corrects the one wrong setting of a file that was replaced as a whole', nightly, () => {
   const script = `ssh node02 'containerd config default | sudo tee /etc/containerd/config.toml; sudo systemctl restart containerd'`;
   expectMasked(new Guesser(createIncident({ level: 1, seed: 338945 }), script).readHints()).toMatchSnapshot();
 });
@@ -106,7 +106,7 @@ describe('a right step that shows no gain yet', () => {
   const correctResolver =
     'ssh node02 sudo sed -i s,/run/resolvconf/,/run/systemd/resolve/, /var/lib/kubelet/config.yaml';
 
-  it('is not traced as a mistake while its Pod backs off', () => {
+  it('is not traced as a mistake while its Pod backs off', nightly, () => {
     const script =
       'sleep 60\nkubectl get cm kube-flannel-cfg -n kube-flannel -o yaml | sed s/10.42.0.0/10.244.0.0/ | kubectl replace -f -';
     expectMasked(readHints(2, 208357, script)).toMatchSnapshot();
@@ -124,7 +124,7 @@ kubectl -n kube-system rollout restart deploy coredns\n${correctResolver}`;
   });
 });
 
-it('does not call a guess that the repair removes a part of the repair', () => {
+it('does not call a guess that the repair removes a part of the repair', nightly, () => {
   const script = `kubectl -n gallery patch deploy photos -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"}}}}}'`;
   expectMasked(new Guesser(createIncident({ level: 2, seed: 401732 }), script).readHints()).toMatchSnapshot();
 });

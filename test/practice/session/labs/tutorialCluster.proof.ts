@@ -37,7 +37,7 @@ function openOwnTutorial() {
   return { home, lease, session, tutorial: session.tutorial, listConfigMaps };
 }
 
-it('suspends and resumes the cluster, and restores the sandbox at the end', () => {
+it('suspends and resumes the cluster, and restores the sandbox at the end', { tags: ['nightly'] }, () => {
   const { home, lease, session, tutorial, listConfigMaps } = openOwnTutorial();
   closeOrphanedCluster(home, () => lease);
   expect(listConfigMaps()).toEqual(['prepared']);

@@ -33,7 +33,9 @@ function catchConflict(action: () => unknown): SandboxConflict {
   return expect.unreachable('the tutorial did not ask');
 }
 
-it('names an earlier Namespace before each action that would delete it, and deletes it only if allowed', () => {
+it('names an earlier Namespace before each action that would delete it, and deletes it only if allowed', {
+  tags: ['nightly'],
+}, () => {
   const { type, tutorial } = openSandbox();
   type('kubectl create namespace accounting; kubectl create configmap my-course -n accounting');
   tutorial.enter('inspect');

@@ -391,7 +391,7 @@ it.each([
   expect(() => loadSecond(step)).toThrow(message);
 });
 
-it('names the namespace of a command that has succeeded in the wrong one', () => {
+it('names the namespace of a command that has succeeded in the wrong one', { tags: ['nightly'] }, () => {
   const store = createStore(readTutorials().find(({ id }) => id === 'inspect'));
   const runner = new TutorialRunner(store);
   runner.enter('inspect');
