@@ -6,8 +6,10 @@ import { SessionError, type SessionStore } from './sessionStore.ts';
 
 type TopicStore = Pick<SessionStore, 'skills' | 'pages'>;
 
-export const nameTopic = ({ skills, domain }: Topic): string =>
-  domain ? domains[domain] : skills.map(({ title }) => title).join(', ');
+export const listTopicTitles = ({ skills, domain }: Topic): string[] =>
+  domain ? [domains[domain]] : skills.map(({ title }) => title);
+
+export const nameTopic = (topic: Topic): string => listTopicTitles(topic).join(', ');
 
 /** Returns undefined for unknown words, and throws for ambiguous ones. */
 export function findTopic(store: TopicStore, text: string): Topic | undefined {

@@ -132,7 +132,7 @@ describe('labs', () => {
     expect(screen.split('\n').slice(-4)).toEqual([
       '',
       expect.stringMatching(`^${matches.length} of \\d+ labs match(es)? "netpol", level easy\\.$`),
-      'For new, timed tasks on NetworkPolicies for ingress, NetworkPolicies for egress, run `cka-lab exam start netpol`.',
+      'For new, timed tasks on NetworkPolicies for ingress and NetworkPolicies for egress, run `cka-lab exam start netpol`.',
       '',
     ]);
   });

@@ -38,7 +38,7 @@ it('offers the tutorial and a set after a search for a topic', async () => {
   expect([(await type('docs gateway')).at(-1), (await type('labs gateway')).at(-1)]).toMatchInlineSnapshot(`
     [
       "To read the tutorial on this topic, run \`cka-lab docs tutorial-gateway\`.",
-      "For new, timed tasks on Gateways, HTTPRoutes, run \`cka-lab exam start gateway\`.",
+      "For new, timed tasks on Gateways and HTTPRoutes, run \`cka-lab exam start gateway\`.",
     ]
   `);
 });

@@ -1,6 +1,7 @@
 // The lines that name the topic of a command, and that lead from a search to the topic's tutorial and new tasks.
+import { joinWithAnd } from '#lib/formats/stringFormat.ts';
 import type { Topic } from '#practice/labs/index.ts';
-import { nameTopic } from '#practice/session/topics.ts';
+import { listTopicTitles, nameTopic } from '#practice/session/topics.ts';
 import { formatUserMessage, quoteShellArgument } from '../../system/invocation.ts';
 
 /** Empty if the user has typed the ID of the skill or the domain. */
@@ -11,7 +12,7 @@ export const formatTopicLine = (text: string | undefined, topic: Topic | undefin
 
 export const formatSetOffer = (query: string, topic: Topic): string =>
   formatUserMessage(
-    `For new, timed tasks on ${nameTopic(topic)}, run \`cka-lab exam start ${quoteShellArgument(query)}\`.\n`,
+    `For new, timed tasks on ${joinWithAnd(listTopicTitles(topic))}, run \`cka-lab exam start ${quoteShellArgument(query)}\`.\n`,
   );
 
 export const formatRereadOffer = (pageId: string): string =>
