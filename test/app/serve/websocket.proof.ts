@@ -8,6 +8,10 @@ import { podOf, TestApiServer } from './fixture.ts';
 let lab: TestApiServer;
 beforeAll(async () => {
   lab = await TestApiServer.start('standard');
+  const client = () => lab.cluster.client('test', { kind: 'component', user: 'x', groups: ['system:masters'] });
+  await waitUntil(() => client().find('serviceaccounts', 'default', 'default') !== undefined);
+  await lab.post('/api/v1/namespaces/default/pods', podOf('web'));
+  await waitUntil(() => client().get('pods', 'web', 'default').status?.phase === 'Running');
 });
 afterAll(() => lab.stop());
 
@@ -89,20 +93,7 @@ function exec(query: string, frames: readonly Buffer[] = [], protocol = 'v5.chan
 
 const stdin = (text: string): Buffer => masked(2, Buffer.concat([Buffer.from([0]), Buffer.from(text)]));
 
-it('exec streams stdout, stderr, the exit status and stdin', { tags: ['nightly'] }, async () => {
-  await waitUntil(
-    () =>
-      lab.cluster
-        .client('test', { kind: 'component', user: 'x', groups: ['system:masters'] })
-        .find('serviceaccounts', 'default', 'default') !== undefined,
-  );
-  await lab.post('/api/v1/namespaces/default/pods', podOf('web'));
-  await waitUntil(
-    () =>
-      lab.cluster
-        .client('test', { kind: 'component', user: 'x', groups: ['system:masters'] })
-        .get('pods', 'web', 'default').status?.phase === 'Running',
-  );
+it('exec streams stdout, stderr, the exit status and stdin', async () => {
   const both = await exec(
     `command=sh&command=-c&command=${encodeURIComponent('echo out; echo err >&2; exit 3')}&stdout=true&stderr=true`,
   );
