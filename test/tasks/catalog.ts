@@ -28,7 +28,7 @@ export interface Task {
   id: string;
   /** The name of the file that proves the task. */
   group: string;
-  /** Returns the variant that a seed selects. Seed 0 selects the one that every commit proves. */
+  /** Returns the variant that a seed selects. Seed 0 selects the one that `npm run proofs` proves. */
   load(seed: number): Lab;
   /** Returns one seed for each variant. */
   listSeeds(): number[];

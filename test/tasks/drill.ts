@@ -52,7 +52,7 @@ export function createDrillProver({ load }: Task, seed: number): TaskProver {
 
   function prove(): void {
     for (const script of scripts) proveScript(script);
-    expectScriptsRan(runs, ['also', 'wrong']);
+    expectScriptsRan(runs);
     expectProofsToPass(generated.filter(({ kind }) => kind !== 'stability'));
   }
 

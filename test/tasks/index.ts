@@ -1,6 +1,7 @@
 // Proves a task with all of its scripts, from one setup.
 
 import { expect, it } from 'vitest';
+import { coreFaults } from '#practice/families/core.ts';
 import { currentRelease, releases } from '#releases/index.ts';
 import { chooseRelease } from '../chooseRelease.ts';
 import { expectSentences } from '../practice/why/sentences.ts';
@@ -40,7 +41,7 @@ export function proveGroup(group: string): void {
 
   for (const task of tasks.filter((each) => each.group === group)) {
     const { id, kind } = task;
-    it(id, () => {
+    it(id, { tags: kind === 'fault' && !coreFaults.includes(id) ? ['nightly'] : [] }, () => {
       expect.hasAssertions();
       ensureProver(task).prove();
     });

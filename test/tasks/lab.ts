@@ -29,13 +29,15 @@ export const listProofsOfKind = ({ lab }: ProofRuns, kind: LabProof['kind']): La
   listProofs(lab, true).filter((proof) => proof.kind === kind);
 
 /** An empty list of failures proves nothing unless the scripts have run. */
-export function expectScriptsRan({ lab, byName }: ProofRuns, kinds: readonly ('also' | 'wrong')[]): void {
-  const others = kinds.flatMap((kind) => Object.keys(lab[kind]).map((name) => `${kind}/${name}`));
+export function expectScriptsRan({ lab, byName }: ProofRuns): void {
+  const others = (['also', 'wrong'] as const).flatMap((kind) =>
+    Object.keys(lab[kind]).map((name) => `${kind}/${name}`),
+  );
   expect([...byName.keys()]).toEqual(expect.arrayContaining(['solution.sh', ...others]));
 }
 
-/** These show that the task scores 0 at the start, and that each correct answer scores 100. */
-const isBasic = ({ kind }: LabProof): boolean => ['untouched', 'solution', 'also', 'steps'].includes(kind);
+/** These show that the task scores 0 at the start, and 100 after its solution. */
+const isBasic = ({ kind }: LabProof): boolean => ['untouched', 'solution', 'steps'].includes(kind);
 
 export function createLabProver({ id, kind, load }: Task, seed: number): TaskProver {
   const lab = load(seed);
@@ -50,7 +52,7 @@ export function createLabProver({ id, kind, load }: Task, seed: number): TaskPro
     expectProofsToPass(proofs.filter(isBasic));
     if (lab.steps) return;
 
-    expectScriptsRan(runs, ['also']);
+    expect(runs.byName.has('solution.sh')).toBe(true);
     if (kind === 'goal') expect(listContradictions(lab)).toEqual([]);
     else {
       const waited = runs.byName.get('solution.sh')!.cluster.now - runs.start.state.sim.now;
@@ -63,7 +65,7 @@ export function createLabProver({ id, kind, load }: Task, seed: number): TaskPro
     if (lab.steps) return;
     // The generated proofs read the verdicts of the scripts, and this test can run without `prove`.
     expectProofsToPass(proofs.filter(({ name }) => !runs.byName.has(name)));
-    expectScriptsRan(runs, ['also', 'wrong']);
+    expectScriptsRan(runs);
 
     // Only some seeds of a goal have an entry.
     const saved = hasOwnChecks && revealedMistakes[lab.id];

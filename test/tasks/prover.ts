@@ -2,7 +2,7 @@
 import type { Chain } from '#practice/why/types.ts';
 
 export interface TaskProver {
-  /** Runs the proofs that CI keeps, which include the task's start and its correct answers. */
+  /** Runs the basic proofs, which include the task's start and its solution. */
   prove(): void;
   /** Runs the slow proofs that CI leaves out. For a fault, it returns the answer of `why`. */
   proveInDepth?(): Chain | undefined;
